@@ -200,7 +200,7 @@ public final class SettleVerb extends Verb {
                 days.forgetBefore(new Books(client), () -> plan.firstUnsettled(date));
             }
         }
-        final Map<String, String> tasks = isDry || rewrite != null ? Map.of() : tasks(client, plan, date);
+        final Map<String, String> tasks = isDry || rewrite != null ? Map.of() : tasks(client, plan, report);
         if (output.isJson()) {
             out().println(report.json(tasks));
         } else {
@@ -217,11 +217,15 @@ public final class SettleVerb extends Verb {
     }
 
     /** Things that an operator must confirm, each with its command. */
-    private Map<String, String> tasks(final SuanpanClient client, final SettlementPlan plan, final LocalDate date) throws IOException {
+    private Map<String, String> tasks(final SuanpanClient client, final SettlementPlan plan, final SettleReport report)
+        throws IOException {
         final String command = "suanpan settle --plan " + planFile;
         final Books books = new Books(client);
         final Map<String, String> tasks = new LinkedHashMap<>();
-        new Confirmations(books, plan.ledger(), List.of(plan), date.plusDays(1)).unreconciled()
+        if (report.unguarded() != null) {
+            tasks.put(report.unguarded(), command + " --book-date " + report.date());
+        }
+        new Confirmations(books, plan.ledger(), List.of(plan), report.date().plusDays(1)).unreconciled()
             .forEach(each -> tasks.put(each.text(plan.money(each.amount())), command + each.options()));
         final Runs runs = new Runs(books, plan.controlAccount());
         if (runs.awaitsComparison()) {

@@ -15,11 +15,13 @@ import java.util.Map;
 /**
  * Result of a settlement, for people and as JSON. Amounts are in the smallest unit.
  *
- * @param run   null = the figures are those of the pass
- * @param pass  null = this call has read no merchant
- * @param files files that this call has put into the output directory
+ * @param run       null = the figures are those of the pass
+ * @param pass      null = this call has read no merchant
+ * @param files     files that this call has put into the output directory
+ * @param unguarded task of an operator if the carry-over of a merchant has failed, and no settlement has named it; null = there is none
  */
-public record SettleReport(Outcome outcome, SettlementPlan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files) {
+public record SettleReport(
+    Outcome outcome, SettlementPlan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files, String unguarded) {
     /** Kind of result. */
     public enum Outcome {
         /** This call has ended the run. */
@@ -38,8 +40,18 @@ public record SettleReport(Outcome outcome, SettlementPlan plan, LocalDate date,
         WAITS_FOR_COMPARISON
     }
 
+    SettleReport(final Outcome outcome, final SettlementPlan plan, final LocalDate date, final Run run, final SettlementPass pass,
+        final List<Path> files) {
+        this(outcome, plan, date, run, pass, files, null);
+    }
+
     static SettleReport ofEarlier(final SettlementPlan plan, final LocalDate date, final Run run, final List<Path> files) {
         return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
+    }
+
+    SettleReport withUnguarded(final List<String> problems) {
+        return problems.isEmpty() ? this : new SettleReport(outcome, plan, date, run, pass, files, "merchants that can still withdraw "
+            + "money which no bill has confirmed: " + problems.size() + ". The first is " + problems.getFirst());
     }
 
     /** Returns true if the date cannot be settled yet. */

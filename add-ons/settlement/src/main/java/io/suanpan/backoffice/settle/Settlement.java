@@ -86,8 +86,7 @@ public final class Settlement {
         }
         final List<Path> late = outbox.publish(runs);
         if (isSettled(runs, date)) {
-            carryOverAfter(runs);
-            return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
+            return SettleReport.ofEarlier(plan, date, runs.covering(date), late).withUnguarded(carryOverAfter(runs));
         }
         requireReady(runs, date, newestFile);
         if (runs.awaitsComparison()) {
@@ -101,10 +100,10 @@ public final class Settlement {
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
             final Run before = runs.before(date);
-            confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
+            final List<String> unguarded = confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
                 before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate()));
             if (runs.of(date) == null && waitsForBills(runs, date, merchants)) {
-                return new SettleReport(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, null, late);
+                return new SettleReport(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, null, late).withUnguarded(unguarded);
             }
             MerchantChunk.Mode mode = runs.of(date) == null ? MerchantChunk.Mode.FIRST : MerchantChunk.Mode.AGAIN;
             runs = begun(runs, date, merchants.fingerprint());
@@ -127,11 +126,12 @@ public final class Settlement {
     }
 
     /** An earlier release can have settled all dates. Until its merchants have the flag, a withdrawal can take what it has withheld. */
-    private void carryOverAfter(final Runs runs) throws IOException {
-        if (runs.last().state() != Run.State.BEGUN && !runs.awaitsComparison()) {
-            try (MerchantList merchants = MerchantList.read(plan)) {
-                confirmations(runs.settled().plusDays(1)).carryOver(plan, merchants, days, plan.firstUnsettled(runs.settled()));
-            }
+    private List<String> carryOverAfter(final Runs runs) throws IOException {
+        if (runs.last().state() == Run.State.BEGUN || runs.awaitsComparison()) {
+            return List.of();
+        }
+        try (MerchantList merchants = MerchantList.read(plan)) {
+            return confirmations(runs.settled().plusDays(1)).carryOver(plan, merchants, days, plan.firstUnsettled(runs.settled()));
         }
     }
 

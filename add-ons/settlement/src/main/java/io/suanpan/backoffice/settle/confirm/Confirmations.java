@@ -21,10 +21,12 @@ import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -136,12 +138,17 @@ public final class Confirmations {
         return today + " " + UUID.nameUUIDFromBytes(evidence.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once. */
+    /**
+     * Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once.
+     *
+     * @throws SettleException if that has failed for an account. The others are done
+     */
     public void confirm(final Accounts withUnconfirmed, final DayPostings days) throws IOException {
         final Set<Integer> unbilled = plans.isEmpty() ? SettlementPlan.USUAL_SOURCES_WITHOUT_BILLS
             : plans.stream().flatMap(plan -> plan.sourcesWithoutBills().stream()).collect(Collectors.toSet());
         final Confirmer.Rules rules = Confirmer.Rules.of(ledger, change(old -> old), unbilled, 0, today.minusDays(1));
         final LongHashSet others = new LongHashSet();
+        final List<String> problems = new ArrayList<>();
         withUnconfirmed.read(ids -> LongStream.of(ids).forEach(others::add));
         others.addAll(rules.claims().keySet());
         for (final SettlementPlan plan : plans) {
@@ -151,20 +158,25 @@ public final class Confirmations {
                     claimed.addLong(account);
                 }
             });
-            visit(Confirmer.Rules.of(plan, sources, rules.closed()), claimed, LocalDate.MIN, plan.start(), days, rules.closed());
+            visit(Confirmer.Rules.of(plan, sources, rules.closed()), claimed, plan.start(), days, rules.closed(), problems);
         }
         final LongArrayList unlisted = new LongArrayList();
         others.forEach(unlisted::add);
-        noteUnreconciled(0, visit(rules, unlisted, rules.closed(), null, days, rules.closed()));
+        noteUnreconciled(0, visit(rules, unlisted, null, days, rules.closed(), problems));
+        if (!problems.isEmpty()) {
+            throw new SettleException(problems.getFirst());
+        }
     }
 
     /**
      * Gives the merchants of a plan the flag if they lack it, and makes unconfirmed what they have gained before, unless it is settled.
      *
      * @param since first book date that this is likely to need
+     * @return the problem of each merchant for which that has failed. The next call tries it again
      */
-    public void carryOver(final SettlementPlan plan, final MerchantList merchants, final DayPostings days, final LocalDate since)
+    public List<String> carryOver(final SettlementPlan plan, final MerchantList merchants, final DayPostings days, final LocalDate since)
         throws IOException {
+        final List<String> problems = new ArrayList<>();
         final Confirmer.Rules rules = Confirmer.Rules.of(plan, change(old -> old), today.minusDays(1));
         final LongArrayList flagged = new LongArrayList();
         NoteAccount.open(books, plan);
@@ -175,14 +187,20 @@ public final class Confirmations {
                 .stream().filter(account -> account != null && account.ledger() == ledger && plan.kinds().isMerchant(account.code()))
                 .toList();
             final List<Account> lacking = listed.stream().filter(account -> !account.has(Flag.NEEDS_CONFIRMATION)).toList();
+            final Iterator<Account> next = lacking.iterator();
             for (final Outcome outcome : books.send(lacking.stream().map(Checkpoint::flag).toList())) {
-                if (outcome.reason() == Reason.OUT_OF_BOUNDS) { // any other reason concerns one merchant, and its settlement names it
+                final Account account = next.next();
+                if (outcome.reason() == Reason.OUT_OF_BOUNDS) { // any other reason concerns one merchant
                     throw Books.declined("the flag needs_confirmation", outcome);
+                }
+                if (outcome.status() != Outcome.Status.SUCCEEDED && Books.free(account) > 0) {
+                    problems.add("account " + account.id() + ": its flag needs_confirmation was declined as " + outcome.text());
                 }
             }
             Stream.concat(lacking.stream(), interrupted(listed)).forEach(account -> flagged.addLong(account.id()));
         });
-        visit(rules, flagged, LocalDate.MIN, plan.start(), days, since);
+        visit(rules, flagged, plan.start(), days, since, problems);
+        return problems;
     }
 
     /** Replaces the list of the money that a plan has found unreconciled. */
@@ -235,9 +253,14 @@ public final class Confirmations {
         return next;
     }
 
-    /** Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles. */
-    private Collection<Claim> visit(final Confirmer.Rules rules, final LongArrayList ids, final LocalDate cutoff, final LocalDate start,
-        final DayPostings days, final LocalDate since) throws IOException {
+    /**
+     * Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles.
+     *
+     * @param start the {@code start} of their plan, whose paydays alone make money available; null = they have no plan
+     */
+    private Collection<Claim> visit(final Confirmer.Rules rules, final LongArrayList ids, final LocalDate start, final DayPostings days,
+        final LocalDate since, final List<String> problems) throws IOException {
+        final LocalDate cutoff = start == null ? rules.closed() : LocalDate.MIN;
         final Map<Long, Claim> unreconciled = new TreeMap<>();
         if (ids.isEmpty()) {
             return List.of();
@@ -259,8 +282,8 @@ public final class Confirmations {
                 recent.read(chunk, true, readers);
                 return confirmer.confirm(accounts, all.stream().map(gains -> gains.endRecent(recent, false)).toList());
             }, results -> results.forEach((account, result) -> {
-                if (result.problem != null && start == null) { // only the problem of a merchant is reported by its settlement
-                    throw new SettleException("account " + account + ": " + result.problem);
+                if (result.problem != null) {
+                    problems.add("account " + account + ": " + result.problem);
                 }
                 addUnreconciled(result.waiting, unreconciled);
             }));
