@@ -63,7 +63,7 @@ final class RowWriter implements AutoCloseable {
     private final AtomicLong keptAfter = new AtomicLong(Long.MAX_VALUE);
     private volatile long deleteBeforeMs;
     private volatile boolean isVersioned;
-    private volatile boolean packsLegs;
+    private volatile RowBlock.Layout layout = RowBlock.Layout.PLAIN;
     private volatile RunKeys keys = RunKeys.OWN;
     /** Last used number; 0 = none. */
     private long numbers;
@@ -92,7 +92,8 @@ final class RowWriter implements AutoCloseable {
     /** Sets the format of the catalogs and blocks that are written from now on. */
     void rules(final RulesVersion rules) {
         isVersioned = rules.has(RuleChange.VERSION_IN_STATE);
-        packsLegs = rules.has(RuleChange.PACKED_LEGS);
+        final RowBlock.Layout dense = rules.has(RuleChange.PACKED_LEGS) ? RowBlock.Layout.LEGS : RowBlock.Layout.PLAIN;
+        layout = rules.has(RuleChange.SPARSE_COLUMNS) ? RowBlock.Layout.SPARSE : dense;
         keys = rules.has(RuleChange.ONE_KEY_FOR_FEES) ? RunKeys.FAMILIES : RunKeys.OWN;
         notes.promiseDisputes(rules.has(RuleChange.NOTED_DISPUTES), rules.has(RuleChange.NOTED_DISPUTES_OF_ALL));
     }
@@ -116,7 +117,11 @@ final class RowWriter implements AutoCloseable {
             segment = begin(portion.after);
         }
         if (segment != null) {
-            segment.add(portion, packer, packsLegs);
+            final RowBlock.Layout now = layout;
+            if (now == RowBlock.Layout.SPARSE) {
+                files.requireSparseFormat();
+            }
+            segment.add(portion, packer, now);
             if (portion.isAwaited || ids.rows() + portion.rows > segmentRows) {
                 finishSegment();
             }

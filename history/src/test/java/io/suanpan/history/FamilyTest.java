@@ -50,6 +50,16 @@ class FamilyTest {
         }
     }
 
+    /** Builds before version 8 would misread its blocks, also after the ledger has returned to older rules. */
+    @Test
+    void shouldKeepOlderBuildsOutOnceItMayHaveSparseBlocks() {
+        write(RulesVersion.V8, 0, 3);
+        write(RulesVersion.V7, 302, 3);
+        try (BlockFiles files = new BlockFiles(directory, 1 << 20, Steps.NONE, HistoryException::of)) {
+            assertEquals(Long.MIN_VALUE | 6, ByteBuffer.wrap(files.catalog()).getLong());
+        }
+    }
+
     /** The second opening begins among the fees of an order. Runs with and without families are merged. */
     @ParameterizedTest
     @CsvSource({"V6, 3, 3, 22", "V7, 3, 2, 22", "V7, 5, 7, 22", "V7, 7, 1, 22", "V6, 3, 3, 8", "V7, 5, 7, 8"})

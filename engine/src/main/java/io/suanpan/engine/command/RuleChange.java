@@ -173,7 +173,9 @@ public enum RuleChange {
     /** A cart has up to 50 payees, with their own rules and figures. No payee pays the fee of a dispute for the others. */
     CARTS(8, Operation.RELEASE_ORDER),
     /** Payments and steps can have a number of their channel, and each such number is booked once. */
-    CHANNEL_NUMBERS(8, Operation.FIND_ORDER);
+    CHANNEL_NUMBERS(8, Operation.FIND_ORDER),
+    /** A column of the history's rows can store its usual value once. No result changes. */
+    SPARSE_COLUMNS(8);
 
     private final int since;
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -44,6 +45,8 @@ public final class BlockFiles implements AutoCloseable {
      * that build would go back to a snapshot from before the switch, and cut off all later rows.
      */
     public static final long VERSIONED_FORMAT = Long.MIN_VALUE | 4;
+    /** The same once there may be sparse {@link Columns}. It stays, because the ledger can return to older rules, and keep such blocks. */
+    public static final long SPARSE_FORMAT = Long.MIN_VALUE | 6;
 
     private static final int READ_ATTEMPTS = 3;
     private static final byte[] CATALOG = {0};
@@ -61,8 +64,8 @@ public final class BlockFiles implements AutoCloseable {
     /** Keeps the database open while a thread reads it. */
     private final ReentrantReadWriteLock readers = new ReentrantReadWriteLock();
     private final AtomicInteger created = new AtomicInteger();
-    /** Whether there are packed references, or will be soon. */
-    private boolean needsVersions;
+    /** Least first word of a catalog that keeps out the builds which would misread or delete these files. */
+    private final AtomicLong leastFormat = new AtomicLong(Long.MIN_VALUE);
 
     /** Maker of the exceptions that the history's API declares. */
     public interface Faults {
@@ -87,7 +90,12 @@ public final class BlockFiles implements AutoCloseable {
         joiner = new FileJoiner(this, database, settings, directory);
         try {
             deleteUnfinished(); // not before the lock: they may belong to another process
-            needsVersions = !numbers(true).isEmpty();
+            final byte[] stored = catalog();
+            if (stored != null && ByteBuffer.wrap(stored).getLong() == SPARSE_FORMAT) {
+                requireSparseFormat();
+            } else if (!numbers(true).isEmpty()) {
+                leastFormat.set(VERSIONED_FORMAT);
+            }
         } catch (final Exception e) { // also an IOException, which Agrona does not declare
             close();
             throw e;
@@ -150,13 +158,18 @@ public final class BlockFiles implements AutoCloseable {
 
     /** Replaces the catalog. Syncs it to disk, with all notes that were written before. */
     public synchronized void writeCatalog(final byte[] catalog) throws RocksDBException {
-        final boolean isTooOld = needsVersions && ByteBuffer.wrap(catalog).getLong() < VERSIONED_FORMAT;
-        database.put(settings.synced, CATALOG, isTooOld ? ByteBuffer.wrap(catalog.clone()).putLong(VERSIONED_FORMAT).array() : catalog);
+        final long format = Math.max(leastFormat.get(), ByteBuffer.wrap(catalog).getLong());
+        database.put(settings.synced, CATALOG, ByteBuffer.wrap(catalog.clone()).putLong(format).array());
+    }
+
+    /** Lets builds without sparse columns refuse all further catalogs. */
+    public void requireSparseFormat() {
+        leastFormat.set(SPARSE_FORMAT);
     }
 
     /** Lets builds without versions refuse this history from now on. They would delete the files of packed references. */
     public synchronized void requireVersions(final byte[] emptyCatalog) throws RocksDBException {
-        needsVersions = true;
+        leastFormat.accumulateAndGet(VERSIONED_FORMAT, Math::max);
         final byte[] stored = catalog();
         writeCatalog(stored == null ? emptyCatalog : stored);
     }

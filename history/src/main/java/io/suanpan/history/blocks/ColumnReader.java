@@ -4,6 +4,7 @@ import static io.suanpan.history.blocks.Columns.HAS_BASE;
 import static io.suanpan.history.blocks.Columns.HAS_STEP;
 import static io.suanpan.history.blocks.Columns.INTS;
 import static io.suanpan.history.blocks.Columns.KEY_SHIFT;
+import static io.suanpan.history.blocks.Columns.SPARSE;
 import static io.suanpan.history.blocks.Columns.WORDS;
 
 import java.nio.ByteBuffer;
@@ -18,6 +19,11 @@ public final class ColumnReader {
 
     /** Offset of the current column's values. */
     private int start;
+    /** Their number. */
+    private int stored;
+    /** Offset of the bits that mark the rows with a value; 0 = the column is not sparse, so all have one. */
+    private int marks;
+    private int usual;
     private int bits;
     private int shift;
     private int base;
@@ -32,8 +38,17 @@ public final class ColumnReader {
 
     /** Moves to the next column. */
     public ColumnReader next() {
-        start += Columns.bytes(rows, bits);
-        final int header = block[start++];
+        start += Columns.bytes(stored, bits);
+        int header = block[start++];
+        stored = rows;
+        marks = 0;
+        if ((header & BITS) == SPARSE) {
+            usual = (header & HAS_BASE) == 0 ? 0 : takeInt();
+            stored = Byte.toUnsignedInt(block[start++]);
+            marks = start;
+            start += Columns.bytes(rows, 1);
+            header = block[start++];
+        }
         base = (header & HAS_BASE) == 0 ? 0 : takeInt();
         step = (header & HAS_STEP) == 0 ? 0 : takeInt();
         shift = (header & BITS) > Integer.SIZE ? KEY_SHIFT : 0;
@@ -43,13 +58,21 @@ public final class ColumnReader {
 
     /** Value of a row in the current column. */
     public int value(final int row) {
-        if (bits == 0) { // no padding follows a column that is a part of the padding
-            return base + row * step;
+        if (marks == 0) {
+            return storedAt(row);
         }
-        return base + row * step + ((int) (from(row * bits) & ((1L << bits) - 1)) << shift);
+        final long upToRow = marksFrom(row & -Long.SIZE) << ~row;
+        if (upToRow >= 0) {
+            return usual;
+        }
+        int place = Long.bitCount(upToRow) - 1;
+        for (int first = 0; first + Long.SIZE <= row; first += Long.SIZE) {
+            place += Long.bitCount(marksFrom(first));
+        }
+        return storedAt(place);
     }
 
-    /** Reads the values of some rows in the current column, which must not be one of keys. */
+    /** Reads the values of some rows in the current column, which must be neither sparse nor one of keys. */
     public void read(final int first, final int count, final int[] values) {
         if (bits == 0 && step == 0) {
             Arrays.fill(values, 0, count, base);
@@ -81,10 +104,21 @@ public final class ColumnReader {
                 words[places[row] + word] = Integer.toUnsignedLong(value(row));
             }
             next();
-            for (int row = 0; row < rows && (bits | base | step) != 0; row++) {
+            for (int row = 0; row < rows && (marks | bits | base | step) != 0; row++) {
                 words[places[row] + word] |= (long) value(row) << Integer.SIZE;
             }
         }
+    }
+
+    private int storedAt(final int place) {
+        if (bits == 0) { // no padding follows a column that is a part of the padding
+            return base + place * step;
+        }
+        return base + place * step + ((int) (from(place * bits) & ((1L << bits) - 1)) << shift);
+    }
+
+    private long marksFrom(final int row) {
+        return (long) WORDS.get(block, marks + row / Byte.SIZE);
     }
 
     /** At least 57 bits of the values, from one on. */

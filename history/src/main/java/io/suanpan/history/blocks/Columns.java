@@ -19,9 +19,14 @@ import java.util.Arrays;
  *
  * <p>A number of bits above 32 marks a column whose values differ only in the key of their records. It has 32 bits less, and they count
  * from the key's first bit. Only rules that know keys lead to such a column.
+ *
+ * <p>The number 63 marks a <em>sparse</em> column, whose base is the value of most rows. Then follow the number of the other rows (1 byte),
+ * a bit for each row (1 = it is one of them) up to a whole byte, and a column with only their values. So a few captures among payments
+ * widen no column of the payments.
  */
 public final class Columns {
     static final int KEY_SHIFT = RecordKeys.SHIFT - Integer.SIZE;
+    static final int SPARSE = 63;
     static final int HAS_BASE = 64;
     static final int HAS_STEP = 128;
     static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -31,11 +36,16 @@ public final class Columns {
     /** Two values with this number of bits fit into a word, behind the bits of an open byte. */
     private static final int MOST_PAIRED_BITS = (Long.SIZE - Byte.SIZE) / 2;
     private static final long HALF = 0xFFFF_FFFFL;
+    /** Most bits that a sparse column needs beside its values and its bit for each row. */
+    private static final int SPARSE_HEADER_BITS = (3 + Integer.BYTES + MOST_HEADER_BYTES) * Byte.SIZE;
 
     private final ByteBuffer block;
     /** The open table. Small writes are quicker to an array than to a buffer. */
     private final byte[] table;
     private final int[] distances;
+    /** The unusual values of a sparse column, and the bits of their rows. */
+    private final int[] unusual;
+    private final long[] unusualRows;
 
     private int offset;
     private int rows;
@@ -46,6 +56,8 @@ public final class Columns {
         this.block = block;
         this.table = new byte[mostBytes(mostRows, width)];
         this.distances = new int[mostRows];
+        this.unusual = new int[mostRows];
+        this.unusualRows = new long[Math.ceilDiv(mostRows, Long.SIZE)];
     }
 
     /** Most bytes that a block can take. */
@@ -83,6 +95,64 @@ public final class Columns {
             addAround(distances, step);
         }
         return this;
+    }
+
+    /**
+     * Adds the next column of up to 256 rows, as a sparse one if that is likely to be smaller.
+     *
+     * @param differing bits in which the values differ; not 0
+     */
+    void addMaybeSparse(final int[] values, final int differing) {
+        final int bits = Integer.SIZE - Integer.numberOfLeadingZeros(differing);
+        final int sample = usualRow(values);
+        final int count = sample < 0 ? rows : gatherUnusual(values, values[sample]);
+        if ((rows - count) * bits < rows + SPARSE_HEADER_BITS) {
+            add(values);
+            return;
+        }
+        header(SPARSE, values[sample], 0);
+        table[end++] = (byte) count;
+        for (int row = 0; row < rows; row += Long.SIZE) {
+            WORDS.set(table, end + row / Byte.SIZE, unusualRows[row / Long.SIZE]);
+        }
+        end += bytes(rows, 1);
+        final int all = rows;
+        rows = count;
+        add(unusual);
+        rows = all;
+    }
+
+    /** One of four rows whose value another of them has too, or else is 0; -1 = there is none. */
+    private int usualRow(final int[] values) {
+        final int quarter = rows / 4;
+        int zero = -1;
+        for (int one = 0; one < 4; one++) {
+            for (int other = one + 1; other < 4; other++) {
+                if (values[one * quarter] == values[other * quarter]) {
+                    return one * quarter;
+                }
+            }
+            if (values[one * quarter] == 0) {
+                zero = one * quarter;
+            }
+        }
+        return zero;
+    }
+
+    /** Returns their number. Without a branch, because a processor cannot predict them. */
+    private int gatherUnusual(final int[] values, final int usual) {
+        int count = 0;
+        for (int first = 0; first < rows; first += Long.SIZE) {
+            long marks = 0;
+            for (int row = first; row < Math.min(rows, first + Long.SIZE); row++) {
+                final long differs = -((values[row] ^ usual) & HALF) >>> (Long.SIZE - 1);
+                unusual[count] = values[row];
+                count += (int) differs;
+                marks |= differs << row;
+            }
+            unusualRows[first / Long.SIZE] = marks;
+        }
+        return count;
     }
 
     /** Adds a column whose values are all equal. */

@@ -56,6 +56,11 @@ public final class RowBlock {
     private final long[][] gathered = new long[TABLES][MOST_ROWS * WIDTH];
     private final int[] sizes = new int[TABLES];
 
+    /** Features that a block may use. Each includes those before it. The rules' version decides, because older builds lack them. */
+    public enum Layout {
+        PLAIN, LEGS, SPARSE
+    }
+
     /** Packs into little-endian memory of {@link #mostBytes}. */
     public RowBlock(final ByteBuffer block) {
         this.block = block;
@@ -68,13 +73,14 @@ public final class RowBlock {
     }
 
     /** Packs rows. The block is valid from 0 to its limit, until its memory is used again. */
-    public ByteBuffer pack(final RowView rows, final boolean withLegs) {
+    public ByteBuffer pack(final RowView rows, final Layout layout) {
+        final boolean withLegs = layout != Layout.PLAIN;
         final int count = rows.count();
         if (!withLegs || gather(rows) < LEAST_LEGS) {
             if (!withLegs || sizes[0] < count) { // otherwise table 0 has all rows already
                 gatherPlain(rows);
             }
-            return packTable(0, gathered[0], count);
+            return packTable(0, gathered[0], count, layout);
         }
         block.clear().putInt(0, -count);
         int end = MAP;
@@ -84,7 +90,7 @@ public final class RowBlock {
         for (int number = 0; number < TABLES; number++) {
             block.putInt(Integer.BYTES * (1 + number), sizes[number] == 0 ? 0 : end);
             if (sizes[number] > 0) {
-                end = packTable(end, gathered[number], sizes[number]).limit();
+                end = packTable(end, gathered[number], sizes[number], layout).limit();
             }
         }
         return block;
@@ -160,8 +166,8 @@ public final class RowBlock {
         addFirst(1, leg, at, first, firstAt);
     }
 
-    private ByteBuffer packTable(final int offset, final long[] table, final int count) {
-        return rowColumns.addTo(columns.begin(offset, count), table, count, SEQUENCE).finish();
+    private ByteBuffer packTable(final int offset, final long[] table, final int count, final Layout layout) {
+        return rowColumns.addTo(columns.begin(offset, count), table, count, SEQUENCE, layout == Layout.SPARSE).finish();
     }
 
     private void gatherPlain(final RowView rows) {

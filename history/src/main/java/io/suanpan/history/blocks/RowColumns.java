@@ -28,7 +28,7 @@ final class RowColumns {
      *
      * @param keyWord word that can have keys; -1 = none
      */
-    Columns addTo(final Columns columns, final long[] words, final int rows, final int keyWord) {
+    Columns addTo(final Columns columns, final long[] words, final int rows, final int keyWord, final boolean mayBeSparse) {
         System.arraycopy(words, 0, firsts, 0, width);
         Arrays.fill(differences, 0);
         for (int at = nextChange(words, 0, rows); at >= 0; at = nextChange(words, at, rows)) {
@@ -39,9 +39,9 @@ final class RowColumns {
             optional |= firsts[word] | differences[word];
         }
         for (int word = 0; word < (optional == 0 ? leastWidth : width); word++) {
-            addHalf(columns, lows[word], (int) firsts[word], (int) differences[word], false);
+            addHalf(columns, lows[word], (int) firsts[word], (int) differences[word], false, mayBeSparse);
             addHalf(columns, highs[word], (int) (firsts[word] >>> Integer.SIZE), (int) (differences[word] >>> Integer.SIZE),
-                word == keyWord);
+                word == keyWord, mayBeSparse);
         }
         return columns;
     }
@@ -68,11 +68,14 @@ final class RowColumns {
         differences[word] = differing;
     }
 
-    private static void addHalf(final Columns columns, final int[] values, final int first, final int differing, final boolean hasKeys) {
+    private static void addHalf(final Columns columns, final int[] values, final int first, final int differing, final boolean hasKeys,
+        final boolean mayBeSparse) {
         if (differing == 0) {
             columns.addConstant(first);
         } else if (hasKeys && Integer.numberOfTrailingZeros(differing) >= Columns.KEY_SHIFT) {
             columns.addKeys(values);
+        } else if (mayBeSparse) {
+            columns.addMaybeSparse(values, differing);
         } else {
             columns.add(values);
         }

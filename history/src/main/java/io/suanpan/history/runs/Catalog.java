@@ -178,7 +178,7 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
     public static IdHash hashOf(final byte[] bytes, final BlockFiles files) {
         final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer();
         final long format = stored.get();
-        if (format != FORMAT && format != BlockFiles.VERSIONED_FORMAT && format != FORMAT_WITH_FAMILIES) {
+        if (format < FORMAT || format > BlockFiles.SPARSE_FORMAT) {
             throw files.unusable("has the format of another build. Use that build, or move this"
                 + " directory away and run `suanpan history rebuild`", null);
         }

@@ -61,11 +61,11 @@ public final class SegmentWriter implements AutoCloseable {
     }
 
     /** Packs and writes rows. */
-    public void add(final Portion portion, final RowBlock block, final boolean withLegs) throws RocksDBException {
+    public void add(final Portion portion, final RowBlock block, final RowBlock.Layout layout) throws RocksDBException {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
             portion.show(i, count, rows, words, balances, unconfirmed);
-            final ByteBuffer packed = block.pack(rows, withLegs); // first: it hides the wait for the memory best
+            final ByteBuffer packed = block.pack(rows, layout); // first: it hides the wait for the memory best
             newestNs = rows.word(count - 1, rows.isAgain(count - 1) ? RecordTable.LINKS : RecordTable.TIMESTAMP);
             takeKeys(packed, portion.after + i);
             notes.add(rows, portion.after + 1 + i);

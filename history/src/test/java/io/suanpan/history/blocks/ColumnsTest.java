@@ -7,6 +7,8 @@ import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.stream.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -30,7 +32,7 @@ class ColumnsTest {
                 final long base = anySize(random);
                 final long step = random.nextBoolean() ? 0 : anySize(random);
                 final long noise = random.nextBoolean() ? 0 : anySize(random) << (round % 3 == 0 ? RecordKeys.SHIFT : 0);
-                final int rarity = random.nextBoolean() ? 1 : rows;
+                final int rarity = random.nextBoolean() ? 1 + random.nextInt(4) : rows;
                 for (int row = 0; row < rows; row++) {
                     words[row * width + word] = base + row * step + (random.nextInt(rarity) == 0 ? random.nextLong() & noise : 0);
                 }
@@ -39,6 +41,7 @@ class ColumnsTest {
             assertEquals(ByteBuffer.wrap(PlainColumns.pack(words, width, keyWord)), block);
             assertEquals(rows, Columns.rows(block));
             assertArrayEquals(words, unpack(block, width));
+            assertArrayEquals(words, unpack(pack(words, width, keyWord, true), width));
             final int first = random.nextInt(rows);
             final int[] lows = new int[rows - first];
             new ColumnReader(block, 0).next().read(first, lows.length, lows);
@@ -53,6 +56,19 @@ class ColumnsTest {
         assertEquals(EMPTY + 8, bytes(row -> 1_000 + 7L * row), "a counter has a base and a step");
         assertEquals(EMPTY + 4 + ROWS * 2 / 8, bytes(row -> 1_022 + row % 3), "1,022 to 1,024 need two bits");
         assertEquals(EMPTY + ROWS * (1 + 2) / 8, bytes(row -> (long) (row % 2) << 32 | row % 3), "each half counts alone");
+    }
+
+    /** Histories on disk have such bytes. */
+    @Test
+    void shouldStoreTheUsualValueOfASparseColumnOnce() {
+        final long[] words = new long[72];
+        Arrays.fill(words, 0x0403_0201);
+        words[1] = 0x7000_0006;
+        words[8] = 0x7000_0009;
+        words[71] = 0x7000_0007;
+
+        assertEquals(ByteBuffer.wrap(HexFormat.of().parseHex("48000000" + "7f01020304" + "03" + "020100000000000080" + "4206000070" + "1c"
+            + "00" + "0000000000000000")), pack(words, 1, -1, true));
     }
 
     @Test
@@ -74,11 +90,16 @@ class ColumnsTest {
         return pack(IntStream.range(0, ROWS).mapToLong(column).toArray(), 1, -1).limit();
     }
 
-    /** Packs into a block of exactly the promised size. */
     private static ByteBuffer pack(final long[] words, final int width, final int keyWord) {
+        return pack(words, width, keyWord, false);
+    }
+
+    /** Packs into a block of exactly the promised size. */
+    private static ByteBuffer pack(final long[] words, final int width, final int keyWord, final boolean mayBeSparse) {
         final int rows = words.length / width;
         final ByteBuffer block = ByteBuffer.allocate(Columns.mostBytes(rows, width)).order(ByteOrder.LITTLE_ENDIAN);
-        return new RowColumns(rows, width, width).addTo(new Columns(block, rows, width).begin(rows), words.clone(), rows, keyWord).finish();
+        return new RowColumns(rows, width, width)
+            .addTo(new Columns(block, rows, width).begin(rows), words.clone(), rows, keyWord, mayBeSparse).finish();
     }
 
     private static long[] unpack(final ByteBuffer block, final int width) {
@@ -88,6 +109,9 @@ class ColumnsTest {
             new ColumnReader(block, 0).readRow(row, width, one);
             System.arraycopy(one, 0, words, row * width, width);
         }
+        final long[] all = new long[words.length];
+        new ColumnReader(block, 0).readRows(IntStream.range(0, Columns.rows(block)).map(row -> row * width).toArray(), (1 << width) - 1, all);
+        assertArrayEquals(words, all);
         return words;
     }
 }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.history.blocks.RowBlock.Layout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -36,7 +37,8 @@ final class RowBlockTest {
         for (int round = 0; round < 300; round++) {
             final int rows = round % 2 == 0 ? ROWS : 1 + random.nextInt(ROWS);
             final long mask = round % 3 == 0 ? -1 : random.nextLong() << random.nextInt(Long.SIZE) >>> random.nextInt(Long.SIZE);
-            final long[] words = random.longs(ROWS * ROW).map(word -> word & mask).toArray();
+            final int rarity = 1 << (round % 4);
+            final long[] words = random.longs(ROWS * ROW).map(word -> random.nextInt(rarity) == 0 ? word & mask : mask).toArray();
             final long[] balances = random.longs(ROWS * BALANCES).map(word -> word & mask).toArray();
             // Without unconfirmed balances, a table is that of the releases, and ends where its reader expects four more words.
             final long[] unconfirmed = round % 5 < 2 ? new long[ROWS * UNCONFIRMED]
@@ -45,7 +47,7 @@ final class RowBlockTest {
             giveIds(words, random, () -> 1 + random.nextInt(mostLegs));
             words[random.nextInt(rows) * ROW + random.nextInt(2)] ^= 1; // nearly the id of a leg
 
-            final ByteBuffer packed = pack(words, balances, unconfirmed, rows, true);
+            final ByteBuffer packed = pack(words, balances, unconfirmed, rows, Layout.values()[random.nextInt(Layout.values().length)]);
             final ByteBuffer stored = ByteBuffer.allocate(packed.remaining()).put(packed).order(ByteOrder.LITTLE_ENDIAN);
 
             assertEquals(rows, RowBlock.rows(stored));
@@ -86,11 +88,11 @@ final class RowBlockTest {
     }
 
     private ByteBuffer pack(final long[] words, final long[] balances, final int rows, final boolean withLegs) {
-        return pack(words, balances, new long[ROWS * UNCONFIRMED], rows, withLegs);
+        return pack(words, balances, new long[ROWS * UNCONFIRMED], rows, withLegs ? Layout.LEGS : Layout.PLAIN);
     }
 
     /** The ledger changes two words of each row after they are saved. */
-    private ByteBuffer pack(final long[] words, final long[] balances, final long[] unconfirmed, final int rows, final boolean withLegs) {
+    private ByteBuffer pack(final long[] words, final long[] balances, final long[] unconfirmed, final int rows, final Layout layout) {
         final long[] saved = new long[rows * RowView.SAVED];
         final long[] changed = words.clone();
         for (int row = 0; row < rows; row++) {
@@ -98,7 +100,7 @@ final class RowBlockTest {
             changed[row * ROW + KIND] = random.nextLong();
             changed[row * ROW + REFUNDED] = random.nextLong();
         }
-        return packer.pack(new RowView().wrap(rows, changed, 0, balances, 0).unconfirmed(unconfirmed, 0).saved(saved, 0), withLegs);
+        return packer.pack(new RowView().wrap(rows, changed, 0, balances, 0).unconfirmed(unconfirmed, 0).saved(saved, 0), layout);
     }
 
     private static void giveIds(final long[] words, final RandomGenerator random, final IntSupplier legs) {
