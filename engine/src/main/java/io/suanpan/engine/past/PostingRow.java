@@ -13,9 +13,7 @@ import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.UnconfirmedFrames;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -60,8 +58,6 @@ public final class PostingRow {
 
     final long[] words = new long[WORDS];
     private final String[] texts = {"", "", ""};
-    private final byte[] frame = new byte[RowMemory.ROW_BYTES];
-    private final LongBuffer frameWords = ByteBuffer.wrap(frame).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
 
     PostingRow() {}
 
@@ -154,11 +150,13 @@ public final class PostingRow {
 
     /** The row in the statement of one of its accounts. A hold is open, and nothing is refunded. */
     public byte[] statementRow(final long account) {
-        frameWords.put(FRAME_ID / Long.BYTES, words, 0, TIMESTAMP + 1).put(FRAME_SEQUENCE / Long.BYTES, words[SEQUENCE])
-            .put(ResultFrame.BYTES / Long.BYTES, words, BALANCES + (words[DEBIT] == account ? 0 : SIDE_WORDS), SIDE_WORDS)
-            .put(UnconfirmedFrames.ROW_BALANCE / Long.BYTES, words, unconfirmedAt(account), RecordTable.UNCONFIRMED / 2);
+        final byte[] frame = new byte[RowMemory.ROW_BYTES];
+        copy(0, TIMESTAMP + 1, frame, FRAME_ID);
+        copy(SEQUENCE, 1, frame, FRAME_SEQUENCE);
+        copy(BALANCES + (words[DEBIT] == account ? 0 : SIDE_WORDS), SIDE_WORDS, frame, ResultFrame.BYTES);
+        copy(unconfirmedAt(account), RecordTable.UNCONFIRMED / 2, frame, UnconfirmedFrames.ROW_BALANCE);
         frame[OrderFrames.ROW_ROLE] = (byte) words[ROLE];
-        return frame.clone();
+        return frame;
     }
 
     /** Sets the texts, after the role. The order's number can be null. */
@@ -169,6 +167,12 @@ public final class PostingRow {
         texts[ORDER] = hasText ? order : "";
         if (order != null) {
             words[ROLE] |= hasText ? ORDER_IN_TEXT : ORDER_IN_REFERENCE;
+        }
+    }
+
+    private void copy(final int first, final int count, final byte[] frame, final int offset) {
+        for (int i = 0; i < count; i++) {
+            LONGS.set(frame, offset + i * Long.BYTES, words[first + i]);
         }
     }
 
