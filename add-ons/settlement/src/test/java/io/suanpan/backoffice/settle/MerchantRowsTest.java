@@ -51,47 +51,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MerchantRowsTest extends OnLedger {
     private static final int MERCHANTS = MerchantRows.CHUNK + 3;
 
+    /** Test with the client of an operator, and one that has another key. */
+    private interface WithKeys {
+        void run(SuanpanClient operator, SuanpanClient other) throws IOException;
+    }
+
     /** A key that may not read all accounts settles from their statements, as with an earlier release. */
     @Test
     void shouldWriteWhatTheStatementsOfTheAccountsGive() throws IOException {
         final KeyFile keys = new KeyFile(directory.resolve("keys"));
-        final String operator = keys.create("operator", Role.OPERATE);
-        final String gateway = keys.create("gateway", Role.TRANSACT);
-        final SuanpanContext context = new SuanpanContext().history(new MapHistory())
-            .ledger(new LedgerContext().accounts(1_000).holds(100));
-        MapHistory.configure(context.ledger(), 500);
-        try (Suanpan engine = Suanpan.open(context);
-            TcpDoor port = new TcpDoor(new TcpContext().port(0).keys(new Keys(keys)), new Node(engine, Durability.MEMORY))) {
-            port.open();
-            try (SuanpanClient bulk = SuanpanClient.at("127.0.0.1:" + port.port()).key(operator).connect();
-                SuanpanClient single = SuanpanClient.at("127.0.0.1:" + port.port()).key(gateway).connect()) {
-                compare(new Acquirer(bulk, directory, Acquirer.FIRST_DAY, Acquirer.DAILY
-                    + ", terms.slow.cycle = \"T+2\", statement-files = html, statement-issuer = Us"), single);
-            }
-        }
+        serve(keys, keys.create("gateway", Role.TRANSACT), (bulk, single) -> compare(new Acquirer(bulk, directory, Acquirer.FIRST_DAY,
+            Acquirer.DAILY + ", terms.slow.cycle = \"T+2\", statement-files = html, statement-issuer = Us"), single));
     }
 
     @Test
     void shouldLeaveTheDateOpenIfTheKeyCannotConfirm() throws IOException {
         final KeyFile keys = new KeyFile(directory.resolve("keys"));
-        final String operator = keys.create("operator", Role.OPERATE);
-        final String restricted = keys.createWithin("restricted", Role.TRANSACT, 0, null, Bounds.parse("ledgers=156"));
-        final SuanpanContext context = new SuanpanContext().history(new MapHistory()).ledger(new LedgerContext().accounts(100).holds(100));
-        MapHistory.configure(context.ledger(), 500);
-        try (Suanpan engine = Suanpan.open(context);
-            TcpDoor port = new TcpDoor(new TcpContext().port(0).keys(new Keys(keys)), new Node(engine, Durability.MEMORY))) {
-            port.open();
-            try (SuanpanClient free = SuanpanClient.at("127.0.0.1:" + port.port()).key(operator).connect();
-                SuanpanClient bound = SuanpanClient.at("127.0.0.1:" + port.port()).key(restricted).connect()) {
-                final Acquirer shop = new Acquirer(free, directory, Acquirer.FIRST_DAY, Acquirer.DAILY).merchants(1);
-                shop.pay(1, 700);
-                final LocalDate date = shop.cut();
-                final String message = assertThrows(SettleException.class, () -> shop.settlement(bound).run(date)).getMessage();
-                assertTrue(message.contains("--confirmations"), message);
-                shop.settlement().run(date);
-                assertEquals(Map.of(1, 700L), shop.payouts(date));
-            }
-        }
+        serve(keys, keys.createWithin("restricted", Role.TRANSACT, 0, null, Bounds.parse("ledgers=156")), (free, bound) -> {
+            final Acquirer shop = new Acquirer(free, directory, Acquirer.FIRST_DAY, Acquirer.DAILY).merchants(1);
+            shop.pay(1, 700);
+            final LocalDate date = shop.cut();
+            final String message = assertThrows(SettleException.class, () -> shop.settlement(bound).run(date)).getMessage();
+            assertTrue(message.contains("--confirmations"), message);
+            shop.settlement().run(date);
+            assertEquals(Map.of(1, 700L), shop.payouts(date));
+        });
     }
 
     @Test
@@ -204,5 +188,20 @@ class MerchantRowsTest extends OnLedger {
             }
         }
         return texts;
+    }
+
+    private static void serve(final KeyFile keys, final String otherKey, final WithKeys test) throws IOException {
+        final String operatorKey = keys.create("operator", Role.OPERATE);
+        final SuanpanContext context = new SuanpanContext().history(new MapHistory())
+            .ledger(new LedgerContext().accounts(1_000).holds(100));
+        MapHistory.configure(context.ledger(), 500);
+        try (Suanpan engine = Suanpan.open(context);
+            TcpDoor port = new TcpDoor(new TcpContext().port(0).keys(new Keys(keys)), new Node(engine, Durability.MEMORY))) {
+            port.open();
+            try (SuanpanClient operator = SuanpanClient.at("127.0.0.1:" + port.port()).key(operatorKey).connect();
+                SuanpanClient other = SuanpanClient.at("127.0.0.1:" + port.port()).key(otherKey).connect()) {
+                test.run(operator, other);
+            }
+        }
     }
 }
