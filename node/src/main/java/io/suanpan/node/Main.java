@@ -3,6 +3,7 @@ package io.suanpan.node;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.logs.JsonLog;
+import io.suanpan.node.serve.HeapKeeper;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.Security;
@@ -30,6 +31,9 @@ public final class Main {
         final String negativeTtl = System.getProperty("sun.net.inetaddr.negative.ttl");
         if (negativeTtl != null) { // Java's own file of security settings would win over it
             Security.setProperty("networkaddress.cache.negative.ttl", negativeTtl);
+        }
+        if (Boolean.getBoolean("suanpan.keeps-heap-small")) { // the launcher knows the tools that may stop for it
+            HeapKeeper.startInTool();
         }
         final boolean isLogged = JsonLog.isOn() && args.length > 0 && SERVERS.contains(args[0]);
         final StandardOutput standardOutput = new StandardOutput();

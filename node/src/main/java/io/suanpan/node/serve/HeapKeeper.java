@@ -8,37 +8,51 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the memory of a server flat. The history's filters and blocks live for seconds or minutes, so they become garbage in the old
- * generation. G1 alone would collect them only when they fill much of the heap, and would take more memory until then. One thread.
+ * Keeps the memory of a process flat. Filters and blocks live for seconds or minutes, so they become garbage in the old generation. The JVM
+ * alone would collect them only when they fill much of the heap, and would take more memory until then. One thread.
  */
-final class HeapKeeper {
-    /** Growth of the old generation that starts a collection. */
+public final class HeapKeeper {
+    /** Growth of the old generation that starts a collection: in a server, and in a tool, which stops for it. */
     static final long STEP_BYTES = 128 << 20;
+    private static final long TOOL_STEP_BYTES = 512 << 20;
 
     private static final String CONCURRENT = "ExplicitGCInvokesConcurrent";
 
     private final LongSupplier oldBytes;
+    private final long stepBytes;
     private final Runnable collection;
 
     /** Least use since the last collection began. Its garbage leaves in several steps. */
     private long leastBytes = Long.MAX_VALUE;
 
-    HeapKeeper(final LongSupplier oldBytes, final Runnable collection) {
+    HeapKeeper(final LongSupplier oldBytes, final long stepBytes, final Runnable collection) {
         this.oldBytes = oldBytes;
+        this.stepBytes = stepBytes;
         this.collection = collection;
     }
 
     /** Starts a keeper for the rest of the process, unless a collection would stop all threads. The launcher sets the flag. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the process
     static void start() {
-        final MemoryPoolMXBean old = ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> "G1 Old Gen".equals(pool.getName()))
+        if (isConcurrent(ManagementFactory.getRuntimeMXBean().getInputArguments())) {
+            start("G1 Old Gen", STEP_BYTES);
+        }
+    }
+
+    /** Starts a keeper for a tool with the serial collector. Since Java 25, that collects the old generation only when the heap is full. */
+    public static void startInTool() {
+        start("Tenured Gen", TOOL_STEP_BYTES);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the process
+    private static void start(final String generation, final long stepBytes) {
+        final MemoryPoolMXBean old = ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> generation.equals(pool.getName()))
             .findFirst().orElse(null);
-        if (old != null && isConcurrent(ManagementFactory.getRuntimeMXBean().getInputArguments())) {
+        if (old != null) {
             Executors.newSingleThreadScheduledExecutor(task -> {
                 final Thread thread = new Thread(task, "suanpan-heap");
                 thread.setDaemon(true);
                 return thread;
-            }).scheduleWithFixedDelay(new HeapKeeper(() -> old.getUsage().getUsed(), System::gc)::look, 1, 1, TimeUnit.SECONDS);
+            }).scheduleWithFixedDelay(new HeapKeeper(() -> old.getUsage().getUsed(), stepBytes, System::gc)::look, 1, 1, TimeUnit.SECONDS);
         }
     }
 
@@ -51,7 +65,7 @@ final class HeapKeeper {
     void look() {
         final long bytes = oldBytes.getAsLong();
         leastBytes = Math.min(leastBytes, bytes);
-        if (bytes - leastBytes >= STEP_BYTES) {
+        if (bytes - leastBytes >= stepBytes) {
             leastBytes = bytes;
             collection.run();
         }

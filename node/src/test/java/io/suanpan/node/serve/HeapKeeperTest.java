@@ -15,7 +15,7 @@ class HeapKeeperTest {
     @Test
     void shouldCollectOnceForEachStepAboveTheLeastUse() {
         final List<Long> collectedAt = new ArrayList<>();
-        final HeapKeeper keeper = new HeapKeeper(() -> mib << 20, () -> collectedAt.add(mib));
+        final HeapKeeper keeper = new HeapKeeper(() -> mib << 20, HeapKeeper.STEP_BYTES, () -> collectedAt.add(mib));
         // The first collection frees memory in two steps; the second frees none.
         for (final long next : new long[] {1_000, 1_127, 1_128, 1_100, 1_010, 1_137, 1_138, 1_138, 1_265, 1_266}) {
             mib = next;
