@@ -110,7 +110,8 @@ class ColumnsTest {
             System.arraycopy(one, 0, words, row * width, width);
         }
         final long[] all = new long[words.length];
-        new ColumnReader(block, 0).readRows(IntStream.range(0, Columns.rows(block)).map(row -> row * width).toArray(), (1 << width) - 1, all);
+        new ColumnReader(block, 0).readRows(IntStream.range(0, Columns.rows(block)).map(row -> row * width).toArray(), (1 << width) - 1,
+            all);
         assertArrayEquals(words, all);
         return words;
     }
