@@ -17,10 +17,10 @@
         <test.campaign-jit>${test.quick-jit}</test.campaign-jit>
         <test.default-forks>2</test.default-forks>
         <!-- The folders of perf-reports from which suanpan plan calculates. The jar has their figures. -->
-        <plan.orders>2027-01-05-orders</plan.orders>
-        <plan.crossing>2027-01-05-crossing</plan.crossing>
-        <plan.feed>2027-01-05-feed</plan.feed>
-        <plan.night>2027-01-05-night</plan.night>
+        <plan.orders>2027-01-09-day</plan.orders>
+        <plan.crossing>2027-01-09-crossing</plan.crossing>
+        <plan.feed>2027-01-09-feed</plan.feed>
+        <plan.night>2027-01-09-night</plan.night>
     </properties>
 
     <dependencies>
