@@ -59,8 +59,12 @@ class NewestRulesTest {
         }
     }
 
+    static List<Release> releases() {
+        return Release.inTurn(_ -> true);
+    }
+
     @ParameterizedTest
-    @MethodSource(Release.ALL)
+    @MethodSource("releases")
     @Tag(Campaign.LONG)
     void shouldPayUnderTheNewestRulesAndSurviveKills(final Release release) throws Exception {
         data = ReleasedData.unpack(release.commit(), "standalone", home);
