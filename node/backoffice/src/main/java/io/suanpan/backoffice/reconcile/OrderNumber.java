@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
@@ -44,6 +45,7 @@ public enum OrderNumber {
     private static final Pattern DIGITS = Pattern.compile("[1-9][0-9]{0,38}");
     private static final int BITS = 128;
     private static final int HALF_DIGITS = 16;
+    private static final HexFormat FORMAT = HexFormat.of();
     private static final ThreadLocal<MessageDigest> SHA256 = ThreadLocal.withInitial(Sha256::start);
 
     /** Encodes this number for a field; null = this encoding cannot represent it. */
@@ -57,13 +59,7 @@ public enum OrderNumber {
 
     /** 32 hexadecimal digits, which sort as the number does. */
     static String hex(final Id128 value) {
-        return hex(value.hi()) + hex(value.lo());
-    }
-
-    /** {@code HexFormat} has a branch for each digit, which a processor cannot predict for a hash. */
-    private static String hex(final long half) {
-        final String digits = Long.toHexString(half);
-        return digits.length() == HALF_DIGITS ? digits : "0".repeat(HALF_DIGITS - digits.length()) + digits;
+        return FORMAT.toHexDigits(value.hi()) + FORMAT.toHexDigits(value.lo());
     }
 
     static Id128 ofHex(final String digits) {
