@@ -222,8 +222,8 @@ public final class SettleVerb extends Verb {
         final String command = "suanpan settle --plan " + planFile;
         final Books books = new Books(client);
         final Map<String, String> tasks = new LinkedHashMap<>();
-        if (report.unguarded() != null) {
-            tasks.put(report.unguarded(), command + " --book-date " + report.date());
+        if (report.task() != null) {
+            tasks.put(report.task(), command + " --book-date " + report.date());
         }
         new Confirmations(books, plan.ledger(), List.of(plan), report.date().plusDays(1)).unreconciled()
             .forEach(each -> tasks.put(each.text(plan.money(each.amount())), command + each.options()));

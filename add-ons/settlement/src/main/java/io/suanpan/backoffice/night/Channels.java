@@ -5,6 +5,7 @@ import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightStep;
@@ -162,7 +163,11 @@ final class Channels {
             publish(_ -> true);
             confirmations(found.ledger()).report(account, first, first, claims, _ -> false);
             Files.deleteIfExists(directory.confirmed(found.ledger())); // this visits only the accounts with claims
-            confirmations(found.ledger()).confirm(_ -> {}, days);
+            final Map<Long, String> problems = confirmations(found.ledger()).confirm(_ -> {}, days);
+            problems.keySet().retainAll(found.dues().keySet());
+            if (!problems.isEmpty()) {
+                throw new SettleException("nothing is booked, because of " + Confirmations.task(problems));
+            }
         }
     }
 

@@ -131,8 +131,12 @@ public final class NightRun {
     private void confirm(final int ledger, final NightDirectory directory) throws IOException {
         final Confirmations confirmations = channels.confirmations(ledger);
         NightDirectory.once(directory.confirmed(ledger), confirmations.version() + '@' + books.epochNs(), () -> {
-            confirmations.confirm(withUnconfirmed.apply(ledger), days);
-            return true;
+            final String task = Confirmations.task(confirmations.confirm(withUnconfirmed.apply(ledger), days));
+            if (task != null) {
+                report.stop(NightStep.SETTLED, report.newest());
+                report.add(NightReport.Outcome.STOPPED, task);
+            }
+            return task == null;
         });
         for (final Unreconciled each : confirmations.unreconciled()) {
             report.stop(NightStep.SETTLED, Collections.max(List.of(plan.firstDate(), each.since())));

@@ -41,8 +41,8 @@ final class PayoutSteps {
     private final SettleProgress progress;
     /** True if this run has left a merchant out, or has found that the cause of an earlier one lasts. */
     private boolean hasProblems;
-    /** The {@link SettleReport#unguarded} of the last date that this run has tried. */
-    private String unguarded;
+    /** The {@link SettleReport#task} of the last date that this run has tried. */
+    private String task;
 
     PayoutSteps(final Books books, final SettlementPlan plan, final NightDirectory directory, final NightReport report,
         final DayPostings days, final SettleProgress progress) {
@@ -127,7 +127,7 @@ final class PayoutSteps {
     boolean settle(final LocalDate date) throws IOException {
         final SettleReport settled = new Settlement(books.client(), plan, progress).reading(days).run(date);
         final boolean waits = settled.waits();
-        unguarded = settled.unguarded();
+        task = settled.task();
         hasProblems |= settled.outcome() == SettleReport.Outcome.SETTLED && settled.problems() > 0;
         if (waits || settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
             report.add(waits ? Outcome.WAITING : Outcome.DONE, settled::print);
@@ -149,9 +149,9 @@ final class PayoutSteps {
 
     /** Notes the state of each date. Merchants that a run has left out matter only until the next one, which tries them again. */
     void note() throws IOException {
-        if (unguarded != null) {
+        if (task != null) {
             report.stop(NightStep.SETTLED, report.newest());
-            report.add(Outcome.STOPPED, unguarded);
+            report.add(Outcome.STOPPED, task);
         }
         final LocalDate unexplained = unexplained();
         if (unexplained.isBefore(report.today())) {

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.calculation.Line;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.text.JsonBytes;
@@ -15,13 +16,13 @@ import java.util.Map;
 /**
  * Result of a settlement, for people and as JSON. Amounts are in the smallest unit.
  *
- * @param run       null = the figures are those of the pass
- * @param pass      null = this call has read no merchant
- * @param files     files that this call has put into the output directory
- * @param unguarded task of an operator if the carry-over of a merchant has failed, and no settlement has named it; null = there is none
+ * @param run   null = the figures are those of the pass
+ * @param pass  null = this call has read no merchant
+ * @param files files that this call has put into the output directory
+ * @param task  task of an operator if the carry-over of a merchant has failed, and no settlement has named it; null = there is none
  */
 public record SettleReport(
-    Outcome outcome, SettlementPlan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files, String unguarded) {
+    Outcome outcome, SettlementPlan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files, String task) {
     /** Kind of result. */
     public enum Outcome {
         /** This call has ended the run. */
@@ -49,9 +50,8 @@ public record SettleReport(
         return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
     }
 
-    SettleReport withUnguarded(final List<String> problems) {
-        return problems.isEmpty() ? this : new SettleReport(outcome, plan, date, run, pass, files, "merchants that can still withdraw "
-            + "money which no bill has confirmed: " + problems.size() + ". The first is " + problems.getFirst());
+    SettleReport withTask(final Map<Long, String> problems) {
+        return new SettleReport(outcome, plan, date, run, pass, files, Confirmations.task(problems));
     }
 
     /** Returns true if the date cannot be settled yet. */

@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -86,7 +87,7 @@ public final class Settlement {
         }
         final List<Path> late = outbox.publish(runs);
         if (isSettled(runs, date)) {
-            return SettleReport.ofEarlier(plan, date, runs.covering(date), late).withUnguarded(carryOverAfter(runs));
+            return SettleReport.ofEarlier(plan, date, runs.covering(date), late).withTask(carryOverAfter(runs));
         }
         requireReady(runs, date, newestFile);
         if (runs.awaitsComparison()) {
@@ -100,10 +101,10 @@ public final class Settlement {
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
             final Run before = runs.before(date);
-            final List<String> unguarded = confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
+            final Map<Long, String> unconfirmable = confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
                 before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate()));
             if (runs.of(date) == null && waitsForBills(runs, date, merchants)) {
-                return new SettleReport(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, null, late).withUnguarded(unguarded);
+                return new SettleReport(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, null, late).withTask(unconfirmable);
             }
             MerchantChunk.Mode mode = runs.of(date) == null ? MerchantChunk.Mode.FIRST : MerchantChunk.Mode.AGAIN;
             runs = begun(runs, date, merchants.fingerprint());
@@ -126,9 +127,9 @@ public final class Settlement {
     }
 
     /** An earlier release can have settled all dates. Until its merchants have the flag, a withdrawal can take what it has withheld. */
-    private List<String> carryOverAfter(final Runs runs) throws IOException {
+    private Map<Long, String> carryOverAfter(final Runs runs) throws IOException {
         if (runs.last().state() == Run.State.BEGUN || runs.awaitsComparison()) {
-            return List.of();
+            return Map.of();
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
             return confirmations(runs.settled().plusDays(1)).carryOver(plan, merchants, days, plan.firstUnsettled(runs.settled()));

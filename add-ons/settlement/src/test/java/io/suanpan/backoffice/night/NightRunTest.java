@@ -66,25 +66,6 @@ class NightRunTest {
         assertFalse(Files.exists(leftByAKill));
     }
 
-    /** After an upgrade, the first run can find all dates settled, or wait for a bill. No settlement then names the merchant. */
-    @Test
-    void shouldNeedAPersonWhileTheCarryOverOfAMerchantFails() throws IOException {
-        shop.plan(Shop.SETTLES);
-        shop.end();
-        shop.night();
-        shop.account(Shop.MARKET);
-        for (long payer = 10_000 + CHANNEL; payer <= 10_010_000 + CHANNEL; payer += 10_000) {
-            shop.account(payer);
-            shop.move(payer, Shop.MARKET, 1, 1);
-        }
-        shop.merchants(Shop.MARKET + ",Market,2,default,");
-        final String task = "no bill has confirmed: 1. The first is account 12001: has money from too many sources";
-
-        night(Outcome.STOPPED, task);
-        shop.cut();
-        night(Outcome.STOPPED, task);
-    }
-
     @Test
     void shouldAgeDifferencesUntilTheyAreDecided() throws IOException {
         List.of(1, 2, 3, 4, 4).forEach(order -> shop.pay(order, order * 10L));

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.settle.confirm;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.Sources;
+import io.suanpan.backoffice.settle.stored.Stops;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import java.time.LocalDate;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -74,7 +76,9 @@ public final class Confirmation {
         this.closed = closed;
         last = gains.chainRow == null ? new Checkpoint(0, 0, LocalDate.EPOCH, 0) : Checkpoint.of(gains.chainRow);
         withheld = last.withheld();
-        explain(gains.newest == null ? account.unconfirmed() : gains.newest.unconfirmed());
+        final long unconfirmed = gains.newest == null ? account.unconfirmed() : gains.newest.unconfirmed();
+        final long stopped = Math.min(unconfirmed, gains.stops.values().stream().reduce(0L, Math::addExact));
+        explain(unconfirmed - stopped);
         confirm();
         confirmGivenBack();
         withhold(claims);
@@ -86,6 +90,7 @@ public final class Confirmation {
         if (problem != null) {
             waiting.clear();
         }
+        lift(stopped);
     }
 
     /** Makes the sums agree with the balance. What others have confirmed is taken off them, so that nothing is confirmed twice. */
@@ -214,5 +219,17 @@ public final class Confirmation {
             commands.add(next.row(account, commands.size(), row.source, row.date, row.change));
             change += row.change;
         }
+    }
+
+    /** Others can have confirmed a part of what was stopped. */
+    private void lift(final long stopped) {
+        long rest = stopped;
+        for (final Map.Entry<UUID, Long> stop : gains.stops.entrySet()) {
+            if (stop.getValue() > 0) {
+                commands.add(Stops.lift(account, stop.getKey(), Math.min(rest, stop.getValue())));
+                rest = Math.max(0, rest - stop.getValue());
+            }
+        }
+        change -= stopped;
     }
 }

@@ -10,8 +10,8 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Sources;
+import io.suanpan.backoffice.settle.stored.Stops;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
@@ -21,7 +21,6 @@ import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -46,6 +45,7 @@ import org.agrona.collections.LongHashSet;
 public final class Confirmations {
     /** Sources that nobody reconciles, of which a plan lists the largest. */
     private static final int MOST_LISTED = 100;
+    private static final String UNSTOPPED = ". Freeze it: it can withdraw money that no bill has confirmed";
 
     private final Books books;
     private final int ledger;
@@ -141,14 +141,14 @@ public final class Confirmations {
     /**
      * Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once.
      *
-     * @throws SettleException if that has failed for an account. The others are done
+     * @return the problem of each account for which that has failed. The others are done
      */
-    public void confirm(final Accounts withUnconfirmed, final DayPostings days) throws IOException {
+    public Map<Long, String> confirm(final Accounts withUnconfirmed, final DayPostings days) throws IOException {
         final Set<Integer> unbilled = plans.isEmpty() ? SettlementPlan.USUAL_SOURCES_WITHOUT_BILLS
             : plans.stream().flatMap(plan -> plan.sourcesWithoutBills().stream()).collect(Collectors.toSet());
         final Confirmer.Rules rules = Confirmer.Rules.of(ledger, change(old -> old), unbilled, 0, today.minusDays(1));
         final LongHashSet others = new LongHashSet();
-        final List<String> problems = new ArrayList<>();
+        final Map<Long, String> problems = new TreeMap<>();
         withUnconfirmed.read(ids -> LongStream.of(ids).forEach(others::add));
         others.addAll(rules.claims().keySet());
         for (final SettlementPlan plan : plans) {
@@ -163,9 +163,13 @@ public final class Confirmations {
         final LongArrayList unlisted = new LongArrayList();
         others.forEach(unlisted::add);
         noteUnreconciled(0, visit(rules, unlisted, null, days, rules.closed(), problems));
-        if (!problems.isEmpty()) {
-            throw new SettleException(problems.getFirst());
-        }
+        return problems;
+    }
+
+    /** Task of an operator for the problems of some accounts; null = there are none. */
+    public static String task(final Map<Long, String> problems) {
+        return problems.entrySet().stream().findFirst().map(first -> "accounts whose money cannot be confirmed: " + problems.size()
+            + ". The first is " + first.getKey() + ": " + first.getValue()).orElse(null);
     }
 
     /**
@@ -174,9 +178,9 @@ public final class Confirmations {
      * @param since first book date that this is likely to need
      * @return the problem of each merchant for which that has failed. The next call tries it again
      */
-    public List<String> carryOver(final SettlementPlan plan, final MerchantList merchants, final DayPostings days, final LocalDate since)
-        throws IOException {
-        final List<String> problems = new ArrayList<>();
+    public Map<Long, String> carryOver(final SettlementPlan plan, final MerchantList merchants, final DayPostings days,
+        final LocalDate since) throws IOException {
+        final Map<Long, String> problems = new TreeMap<>();
         final Confirmer.Rules rules = Confirmer.Rules.of(plan, change(old -> old), today.minusDays(1));
         final LongArrayList flagged = new LongArrayList();
         NoteAccount.open(books, plan);
@@ -194,10 +198,12 @@ public final class Confirmations {
                     throw Books.declined("the flag needs_confirmation", outcome);
                 }
                 if (outcome.status() != Outcome.Status.SUCCEEDED && Books.free(account) > 0) {
-                    problems.add("account " + account.id() + ": its flag needs_confirmation was declined as " + outcome.text());
+                    problems.put(account.id(), "its flag needs_confirmation was declined as " + outcome.text() + UNSTOPPED);
                 }
             }
-            Stream.concat(lacking.stream(), interrupted(listed)).forEach(account -> flagged.addLong(account.id()));
+            final Stream<Account> stopped = Stops.once(books, listed.stream().filter(account -> account.unconfirmed() > 0).toList());
+            Stream.of(lacking.stream(), interrupted(listed), stopped).flatMap(some -> some).map(Account::id).distinct()
+                .forEach(flagged::addLong);
         });
         visit(rules, flagged, plan.start(), days, since, problems);
         return problems;
@@ -254,12 +260,13 @@ public final class Confirmations {
     }
 
     /**
-     * Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles.
+     * Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles. If that fails for an account that may
+     * have too much available, it {@linkplain Stops stops} the account.
      *
      * @param start the {@code start} of their plan, whose paydays alone make money available; null = they have no plan
      */
     private Collection<Claim> visit(final Confirmer.Rules rules, final LongArrayList ids, final LocalDate start, final DayPostings days,
-        final LocalDate since, final List<String> problems) throws IOException {
+        final LocalDate since, final Map<Long, String> problems) throws IOException {
         final LocalDate cutoff = start == null ? rules.closed() : LocalDate.MIN;
         final Map<Long, Claim> unreconciled = new TreeMap<>();
         if (ids.isEmpty()) {
@@ -282,8 +289,10 @@ public final class Confirmations {
                 recent.read(chunk, true, readers);
                 return confirmer.confirm(accounts, all.stream().map(gains -> gains.endRecent(recent, false)).toList());
             }, results -> results.forEach((account, result) -> {
-                if (result.problem != null) {
-                    problems.add("account " + account + ": " + result.problem);
+                if (result.problem != null && (start != null || rules.claims().containsKey(account))) {
+                    problems.put(account, result.problem + (Stops.stop(books, account) ? ". All its money waits for that" : UNSTOPPED));
+                } else if (result.problem != null) {
+                    problems.put(account, result.problem);
                 }
                 addUnreconciled(result.waiting, unreconciled);
             }));

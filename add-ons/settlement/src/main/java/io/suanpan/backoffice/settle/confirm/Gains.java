@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.Sources;
+import io.suanpan.backoffice.settle.stored.Stops;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import java.time.LocalDate;
@@ -40,6 +41,8 @@ public final class Gains {
     final LocalDate start;
     /** Sources that others have named in confirmations of their own. */
     final Set<Long> confirmedByOthers = new HashSet<>();
+    /** Amounts of the {@link Stops}, by the ids of their lifts; 0 = it is lifted. */
+    final Map<UUID, Long> stops = new HashMap<>();
     /** Gains less their confirmations. */
     Map<Key, Long> open = new HashMap<>();
     Map<Key, Long> carried = new HashMap<>();
@@ -223,7 +226,9 @@ public final class Gains {
             return;
         }
         if (checkpoint == null) {
-            if (OwnCredits.isOfCredit(row)) {
+            if (Stops.liftId(row) != null) {
+                stops.putIfAbsent(Stops.liftId(row), Math.max(0, row.unconfirmedChange()));
+            } else if (OwnCredits.isOfCredit(row)) {
                 passedOn += row.amount();
             } else if (row.unconfirmedChange() < 0) {
                 confirmedByOthers.add(row.debitAccountId());

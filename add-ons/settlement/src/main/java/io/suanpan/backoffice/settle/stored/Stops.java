@@ -1,0 +1,50 @@
+package io.suanpan.backoffice.settle.stored;
+
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A <em>stop</em> makes all available money of an account unconfirmed, because it is not known how much must be. The account's next chain
+ * <em>lifts</em> it. The stops of an account are numbered, and their ids have the form of a {@link Checkpoint}'s.
+ */
+public final class Stops {
+    private static final long STOP = 0x5E772E;
+    private static final long LIFT = 0x5E772F;
+
+    private Stops() {}
+
+    /** Stops an account. Returns false if money stays available. */
+    public static boolean stop(final Books books, final long id) {
+        final IntFunction<UUID> ids = number -> Checkpoint.id(STOP, number, 0, id);
+        final UUID next = ids.apply(books.series(ids).size()); // before the balance, so that only one of two processes stops it
+        final Account account = books.accounts(id).getFirst();
+        final long available = Books.free(account) - account.unconfirmed();
+        return available <= 0 || books.send(Checkpoint.change(account, NoteAccount.account(account.ledger()), available).id(next))
+            .status() == Outcome.Status.SUCCEEDED;
+    }
+
+    /** Those of some accounts that have ever had a stop. */
+    public static Stream<Account> once(final Books books, final List<Account> accounts) {
+        final List<Transfer> stops = books.records(accounts.stream().map(account -> Checkpoint.id(STOP, 0, 0, account.id())).toList());
+        return IntStream.range(0, stops.size()).filter(i -> stops.get(i).result() != Reason.NOT_FOUND).mapToObj(accounts::get);
+    }
+
+    /** Id of the lift, if a row is a stop or a lift; otherwise null. */
+    public static UUID liftId(final Transfer row) {
+        final long hi = row.id().getMostSignificantBits();
+        return hi >>> 40 == STOP || hi >>> 40 == LIFT ? new UUID(LIFT << 40 | (hi & -1L >>> 24), row.id().getLeastSignificantBits()) : null;
+    }
+
+    /** Command that lifts a stop. */
+    public static Command lift(final Account account, final UUID liftId, final long amount) {
+        return Checkpoint.change(account, NoteAccount.account(account.ledger()), -amount).id(liftId);
+    }
+}
