@@ -102,6 +102,7 @@ class SuanpanReadsTest {
 
             assertEquals(before, written(suanpan));
             assertTrue(history.found() > found + 100);
+            assertTrue(history.mostSearchedAhead() >= 7);
             suanpan.host().numberReads();
             assertIterableEquals(readAll(suanpan, reads), answers);
             assertNotEquals(before.get(0), written(suanpan).get(0));

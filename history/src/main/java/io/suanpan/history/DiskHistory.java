@@ -15,11 +15,13 @@ import io.suanpan.history.pace.WriterPace;
 import io.suanpan.history.segments.Portion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -43,6 +45,7 @@ public final class DiskHistory implements RecordHistory {
     private final DiskReferences references;
     private final Indexer indexer;
     private final Runnable writeListener;
+    private final SearchAhead ahead = new SearchAhead();
     private final Thread writer = new Thread(this::write, "history-writer");
     private final EarlySyncer syncer = new EarlySyncer(this::stopWith);
     private final WriterPace pace = new WriterPace(writer, syncer, Runtime.getRuntime().availableProcessors());
@@ -264,6 +267,13 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
+    public void searchAhead(final Supplier<List<Wanted>> ids, final long upTo) {
+        if (store.files().isSlow()) {
+            ahead.begin(ids.get(), id -> find(id.idLo(), id.idHi(), id.floor(), upTo, new long[ROW]));
+        }
+    }
+
+    @Override
     public boolean read(final long ordinal, final long[] row) {
         requireWorking();
         if (store.read(ordinal, row)) {
@@ -436,7 +446,7 @@ public final class DiskHistory implements RecordHistory {
 
     @Override
     public void close() {
-        try (store; rebuilt; references; syncer) {
+        try (store; rebuilt; references; syncer; ahead) {
             try {
                 fsync();
             } finally {

@@ -123,19 +123,11 @@ public final class PreparedBatch implements AutoCloseable {
         upTo = Math.min(history.written(), lastToSearch);
         isWhole = true;
         floors.take(history, commands);
-        final int firstReference = commands.count() - references;
         named.begin(RulesVersion.NEWEST, hasOlderRecords, finder, found);
-        for (int group = 0; group < firstReference && !isPutOff; group += IdSieve.GROUP) {
-            for (int rest = sift(commands, group, firstReference, null); rest != 0; rest &= rest - 1) {
-                final int index = group + Integer.numberOfTrailingZeros(rest);
-                if (!isReference(commands, index)) {
-                    named.visit(commands, index);
-                }
-            }
-        }
+        visitCommands(named);
         final boolean hasTooManyLegs = named.areLegsMissing();
         named.begin(RulesVersion.NEWEST, hasOlderRecords, finder, found);
-        findAttempts(firstReference);
+        visitReferences(named);
         areLegsMissing = hasTooManyLegs || named.areLegsMissing();
     }
 
@@ -196,13 +188,26 @@ public final class PreparedBatch implements AutoCloseable {
                 && Retention.mayBePast(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), pastNs));
     }
 
-    private void findAttempts(final int firstReference) {
+    private void visitCommands(final NamedRecords list) {
+        final int firstReference = commands.count() - references;
+        for (int group = 0; group < firstReference && !isPutOff; group += IdSieve.GROUP) {
+            for (int rest = sift(commands, group, firstReference, null); rest != 0; rest &= rest - 1) {
+                final int index = group + Integer.numberOfTrailingZeros(rest);
+                if (!isReference(commands, index)) {
+                    list.visit(commands, index);
+                }
+            }
+        }
+    }
+
+    private void visitReferences(final NamedRecords list) {
+        final int firstReference = commands.count() - references;
         places.wrap(commands.buffer(), commands.count());
         places.skip(firstReference); // a batch with a reference elsewhere is refused
         for (int group = 0; group < references && !isPutOff; group += IdSieve.GROUP) {
             for (int rest = sift(places, group, references, frameIds); rest != 0; rest &= rest - 1) {
                 final int place = group + Integer.numberOfTrailingZeros(rest);
-                named.visit(commands, firstReference + place, frameIds, place);
+                list.visit(commands, firstReference + place, frameIds, place);
             }
         }
     }
@@ -229,6 +234,12 @@ public final class PreparedBatch implements AutoCloseable {
             return RecordRows.UNKNOWN;
         }
         named.onOld();
+        if (ordinals.isEmpty()) {
+            history.searchAhead(() -> named.firstIds(RulesVersion.NEWEST, list -> {
+                visitCommands(list);
+                visitReferences(list);
+            }), last);
+        }
         if (ordinals.add(ordinal)) {
             records.add(record.clone());
         }

@@ -3,7 +3,9 @@ package io.suanpan.engine.log;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.state.Lineage;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -142,6 +144,16 @@ public interface RecordHistory extends AutoCloseable {
     default long find(final long idLo, final long idHi, final long floor, final long upTo, final long[] row) {
         return find(idLo, idHi, upTo, row);
     }
+
+    /** Id that is about to be searched, with its {@linkplain #floor floor}. */
+    record Wanted(long idLo, long idHi, long floor) {}
+
+    /**
+     * Lets other threads search some ids now, if reads wait for the disk. {@link #find} then waits less. Any thread; does not wait.
+     *
+     * @param ids is asked only in that case, before this method returns
+     */
+    default void searchAhead(final Supplier<List<Wanted>> ids, final long upTo) {}
 
     /**
      * Reads a row. Any thread; reads the disk.

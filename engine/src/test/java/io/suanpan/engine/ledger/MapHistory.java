@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * History in memory. Its rows can be found only after {@link #write} or {@link #fsync}, as on a slow disk. Then it checks that
@@ -29,6 +30,7 @@ public final class MapHistory implements RecordHistory {
     private long found;
     private long reads;
     private long searches;
+    private long mostSearchedAhead;
     private boolean wasReadAhead;
     private long keptSinceNs;
     private long unreadableNs;
@@ -231,6 +233,17 @@ public final class MapHistory implements RecordHistory {
             }
         }
         return passed;
+    }
+
+    @Override
+    public synchronized void searchAhead(final Supplier<List<Wanted>> ids, final long upTo) {
+        mostSearchedAhead = Math.max(mostSearchedAhead,
+            ids.get().stream().distinct().filter(id -> ordinals.containsKey(new Id128(id.idHi(), id.idLo()))).count());
+    }
+
+    /** Most known ids that one batch has named to {@link #searchAhead}. */
+    public synchronized long mostSearchedAhead() {
+        return mostSearchedAhead;
     }
 
     @Override

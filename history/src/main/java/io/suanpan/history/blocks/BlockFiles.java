@@ -63,6 +63,7 @@ public final class BlockFiles implements AutoCloseable {
     private final FileJoiner joiner;
     /** Keeps the database open while a thread reads it. */
     private final ReentrantReadWriteLock readers = new ReentrantReadWriteLock();
+    private final SlowReads slowReads = new SlowReads();
     private final AtomicInteger created = new AtomicInteger();
     /** Least first word of a catalog that keeps out the builds which would misread or delete these files. */
     private final AtomicLong leastFormat = new AtomicLong(Long.MIN_VALUE);
@@ -328,10 +329,17 @@ public final class BlockFiles implements AutoCloseable {
     public Block ceiling(final long number, final long hash, final long ordinal) {
         return read(() -> {
             try (RocksIterator blocks = database.newIterator()) {
+                final long startNs = System.nanoTime();
                 blocks.seek(key(number, hash, ordinal));
+                slowReads.add(System.nanoTime() - startNs);
                 return current(blocks, number);
             }
         });
+    }
+
+    /** Returns true if many recent reads of single blocks have waited for the disk. */
+    public boolean isSlow() {
+        return slowReads.areUsual();
     }
 
     /** Some of the blocks of a number from one ordinal to another, for a reader that needs them once. They pass by the cache. */

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.IntToLongFunction;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -44,6 +45,7 @@ final class Preparer implements AutoCloseable {
     private final IntToLongFunction found = this::foundWord;
     private final NamedRecords.Visitor finder = this::find;
     private final Consumer<RecordHistory> searcher = this::search;
+    private final IntConsumer frameSearcher = this::searchFrame;
 
     private ReceivedMessage received = new ReceivedMessage(1);
     private int length;
@@ -163,13 +165,26 @@ final class Preparer implements AutoCloseable {
         received.sift(history, pastNs);
         for (int batch = 0; batch < received.batches.count(); batch++) {
             received.named.begin(rules, hasOlderRecords, finder, found);
-            for (int group = received.batches.start(batch); group < received.batches.start(batch + 1); group += IdSieve.GROUP) {
-                for (int rest = received.sifted(group); rest != 0; rest &= rest - 1) {
-                    final int index = group + Integer.numberOfTrailingZeros(rest);
-                    isOld = false;
-                    received.named.visit(received.window, index, received.ids, index);
-                }
+            forEachSifted(batch, frameSearcher);
+        }
+    }
+
+    private void searchFrame(final int index) {
+        isOld = false;
+        received.named.visit(received.window, index, received.ids, index);
+    }
+
+    private void forEachSifted(final int batch, final IntConsumer frames) {
+        for (int group = received.batches.start(batch); group < received.batches.start(batch + 1); group += IdSieve.GROUP) {
+            for (int rest = received.sifted(group); rest != 0; rest &= rest - 1) {
+                frames.accept(group + Integer.numberOfTrailingZeros(rest));
             }
+        }
+    }
+
+    private void visitAll(final NamedRecords list) {
+        for (int batch = 0; batch < received.batches.count(); batch++) {
+            forEachSifted(batch, index -> list.visit(received.window, index, received.ids, index));
         }
     }
 
@@ -182,6 +197,7 @@ final class Preparer implements AutoCloseable {
         if (ordinal > 0 && received.found.size() == 0) {
             received.found = new FoundRecords(upTo);
             state.set(State.SEARCHING);
+            history.searchAhead(() -> received.named.firstIds(rules, this::visitAll), upTo);
         }
         isOld |= ordinal > 0;
         if (isOld && ordinal != RecordHistory.LOST && received.found.size() < LEAST_RESULTS + RESULTS_A_FRAME * message.count()) {

@@ -195,7 +195,7 @@ class StandbyTest {
             for (long id = 1_000; id < 81_000; id += 8_000) {
                 client.ask(transfers(id, 8_000));
             }
-            for (int burst = 0; !history.wasReadAhead() || !rig.history(0).wasReadAhead(); burst++) {
+            for (int burst = 0; history.mostSearchedAhead() < 200 || !rig.history(0).wasReadAhead(); burst++) {
                 assertTrue(burst < 30, "only the ledger's thread reads");
                 for (int message = 0; message < 40; message++) {
                     client.send(transfers(1_000 + burst % 10 * 8_000 + message * 200, 200));

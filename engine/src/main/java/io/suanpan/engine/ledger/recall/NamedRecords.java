@@ -17,9 +17,13 @@ import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -69,6 +73,18 @@ public final class NamedRecords {
     /** Creates a list for frames with floors. */
     public NamedRecords(final NumberFloors floors) {
         this.floors = floors;
+    }
+
+    /** Ids at which the searches of some frames begin. The argument visits those frames. Allocates. */
+    public List<RecordHistory.Wanted> firstIds(final RulesVersion rules, final Consumer<NamedRecords> frames) {
+        final NamedRecords other = new NamedRecords(floors);
+        final List<RecordHistory.Wanted> ids = new ArrayList<>();
+        other.begin(rules, hasOlderRecords, (idLo, idHi) -> {
+            ids.add(new RecordHistory.Wanted(idLo, idHi, other.floor));
+            return RecordRows.UNKNOWN;
+        }, _ -> 0);
+        frames.accept(other);
+        return ids;
     }
 
     /**
