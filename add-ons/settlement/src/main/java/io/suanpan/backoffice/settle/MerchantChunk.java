@@ -95,7 +95,9 @@ final class MerchantChunk {
         reserves.read(select(all, each -> !each.isBooked));
         List<MerchantSettlement> left = select(all, _ -> mode != Mode.REWRITE);
         for (int tries = 1; !left.isEmpty(); tries++) {
-            prepareConfirmations(select(left, each -> confirmer.concerns(each.account) || isResumed(each)), tries);
+            // A record of postings without a chain would count as their settlement, and a carry-over would skip them.
+            prepareConfirmations(select(left, each -> confirmer.concerns(each.account) || each.proceeds.hasPostings || isResumed(each)),
+                tries);
             calculate(select(left, each -> !each.isBooked));
             left = book(select(left, MerchantSettlement::isBookable), tries);
         }

@@ -172,7 +172,7 @@ final class MerchantSettlement {
         if (isEnded && payout() > 0) {
             return true;
         }
-        return confirmation != null && (!waiting().isEmpty() || (lacking < 0 && confirmation.change < 0)
+        return confirmation != null && (!waiting().isEmpty() || confirmation.leavesSums || (lacking < 0 && confirmation.change < 0)
             || (lacking != 0 && confirmation.awaitsGivenBack));
     }
 

@@ -86,6 +86,7 @@ public final class Settlement {
             throw new SettleException(describe(returned.get(0)) + " Run this command again to settle");
         }
         final List<Path> late = outbox.publish(runs);
+        requireBillsIfKnown(date);
         if (isSettled(runs, date)) {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late).withTask(carryOverAfter(runs));
         }
@@ -111,7 +112,7 @@ public final class Settlement {
             for (int i = 0; i < PASSES && !isSettled(runs, date); i++) {
                 final SettleReport report = pass(runs, date, merchants, mode);
                 if (report != null) {
-                    return report;
+                    return report.withTask(unconfirmable);
                 }
                 runs = runs();
                 requirePlan(runs, date, merchants.fingerprint());
@@ -124,6 +125,13 @@ public final class Settlement {
         }
         releaseStrays(runs, runs.of(date));
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
+    }
+
+    private void requireBillsIfKnown(final LocalDate date) {
+        if (plan.paysWithoutBills() && confirmations(date.plusDays(1)).sources().channels().findAny().isPresent()) {
+            throw new BadInputException(plan.file() + ": has missing-bill = pay, but the end-of-day run has reconciled a channel of its "
+                + "currency. Remove that setting. Money without bills then needs sources-without-bills, or settle --confirm-source");
+        }
     }
 
     /** An earlier release can have settled all dates. Until its merchants have the flag, a withdrawal can take what it has withheld. */
@@ -199,6 +207,7 @@ public final class Settlement {
     public SettleReport dryRun(final LocalDate date) throws IOException {
         final String newestFile = outbox.newestDate(books.identity());
         final Runs runs = runs();
+        requireBillsIfKnown(date);
         if (isSettled(runs, date)) {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), List.of());
         }

@@ -9,13 +9,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.night.NightReport.Outcome;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,14 +34,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoppedMerchantTest {
     private static final int PAYERS = 1_001;
     private static final String TASK = "cannot be confirmed: 1. The first is 12001: has money from too many sources";
+    private static final String LATE = "terms.late.cycle = \"weekly friday\"\n";
 
     private Shop shop;
 
     @BeforeEach
     void open(@TempDir final Path home) throws IOException {
         shop = new Shop(home, Shop.SETTLES);
+        shop.terms(LATE);
         shop.end();
         shop.night();
+        shop.account(CHANNEL + 10_000);
         shop.account(MARKET, Flag.DEBITS_MUST_NOT_EXCEED_CREDITS);
         for (long payer = 1; payer <= PAYERS; payer++) {
             shop.account(payer * 10_000 + 1003);
@@ -89,8 +99,95 @@ class StoppedMerchantTest {
         assertEquals(Map.of(MERCHANT, 30L, MARKET, PAYERS + 250L), shop.bankFile(2));
     }
 
+    @Test
+    void shouldStopHeldMoneyToo() throws IOException {
+        final UUID withdrawal = shop.send(shop.posting(Command.hold(), MARKET, BANK, PAYERS, 20));
+        night(Outcome.STOPPED, TASK);
+        shop.send(Command.release(withdrawal).id(1_000_000));
+        assertEquals(0, available());
+    }
+
+    /** An earlier run was killed just after the flag, and a withdrawal has the whole balance. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFinishACarryOverWhateverIsAvailable(final boolean isCaptured) throws IOException {
+        fix();
+        shop.move(CHANNEL + 10_000, MARKET, 600, 1);
+        final UUID withdrawal = shop.send(shop.posting(Command.hold(), MARKET, BANK, PAYERS + 600, 20));
+        shop.send(Checkpoint.flag(shop.client.execute(Account.read(MARKET))));
+        if (isCaptured) {
+            shop.send(Command.capture(withdrawal).id(1_000_000));
+        }
+        shop.end();
+        night(Outcome.STOPPED, "--confirm-source 11001");
+        assertEquals(600, shop.client.execute(Account.read(MARKET)).unconfirmed());
+    }
+
+    @Test
+    void shouldStayStoppedWhileNoListHasIt() throws IOException {
+        shop.move(CHANNEL + 10_000, MARKET, 600, 1);
+        night(Outcome.STOPPED, TASK);
+        shop.merchants();
+        fix();
+        shop.end();
+        night(Outcome.STOPPED, "Put its row back");
+        assertEquals(0, available());
+
+        shop.merchants(MARKET + ",Market,2,default,");
+        shop.end();
+        shop.night();
+        assertEquals(Map.of(MARKET, (long) PAYERS), shop.bankFile(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"6.22202E+15,default,", "2,unknown,", "2,default,\n12001,Again,3,default,"})
+    void shouldCarryOverDespiteAFaultOfItsRow(final String cells) throws IOException {
+        fix();
+        shop.merchants(MARKET + ",Market," + cells);
+        shop.night();
+        assertEquals(PAYERS, shop.client.execute(Account.read(MARKET)).unconfirmed());
+    }
+
+    @Test
+    void shouldNameItOnADateThatIsNotItsPayday() throws IOException {
+        shop.merchants(MARKET + ",Market,2,late,");
+        shop.end();
+        night(Outcome.STOPPED, TASK);
+        assertEquals(Shop.day(1), shop.settled());
+    }
+
+    @Test
+    void shouldPayTheSumsThatOneChainHasNoRoomForWithTheNextDate() throws IOException {
+        fix();
+        shop.merchants(MARKET + ",Market,2,late,");
+        shop.night();
+        for (int day = 1; day <= 3; day++) {
+            for (long source = 1; source <= 400; source++) {
+                if (day == 1) {
+                    shop.account(source * 10_000 + 1004);
+                }
+                shop.move(source * 10_000 + 1004, MARKET, 1, 1);
+            }
+            shop.end();
+        }
+        Sources.change(new Books(shop.client), 156, Shop.day(4), old -> LongStream.rangeClosed(1, 400)
+            .mapToObj(source -> new Sources.Range(source * 10_000 + 1004, LocalDate.EPOCH, Shop.day(4), LocalDate.EPOCH))
+            .reduce(old, Sources::with, (_, last) -> last));
+        shop.end();
+        shop.night();
+        assertEquals(PAYERS + 1_200, shop.bankFile(3).get(MARKET) + shop.bankFile(4).getOrDefault(MARKET, 0L));
+    }
+
+    @Test
+    void shouldRefuseToPayWithoutBillsOnceAChannelIsReconciled() throws IOException {
+        shop.terms("missing-bill = pay");
+        shop.cut();
+        assertTrue(assertThrows(BadInputException.class, () -> shop.settlement().run(Shop.day(1))).getMessage().contains("missing-bill"));
+        assertEquals(Shop.day(0), shop.settled());
+    }
+
     private void fix() throws IOException {
-        shop.terms("sources-without-bills = [1003]");
+        shop.terms(LATE + "sources-without-bills = [1003]");
     }
 
     private void decide(final long owed) throws IOException {

@@ -310,7 +310,8 @@ class ConfirmationTest {
     void shouldConfirmAnAccountOfNoPlanAtOnceAndPayItOnlyWhenItsNewTermsSaySo() throws IOException {
         shop.plan("missing-bill = wait, terms.default.cycle = \"T+2\"");
         shop.merchants(2).list(shop.rows().subList(0, 1));
-        shop.send(Checkpoint.flag(account(2)).debitAccountId(shop.control));
+        shop.send(Acquirer.identified(Command.unconfirm()).debitAccountId(shop.control).creditAccountId(shop.account(2)).amount(0)
+            .ledger(156).code(10));
         shop.pay(2, 70);
         transfer(shop.bank, 2, 5);
         final LocalDate date = shop.cut();

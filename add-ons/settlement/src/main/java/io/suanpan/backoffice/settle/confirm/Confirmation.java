@@ -44,6 +44,9 @@ public final class Confirmation {
     /** True if a sale that is not due has gone back, and makes up for that once it is reconciled. */
     public boolean awaitsGivenBack;
 
+    /** True if the chain has no room for all sums that are due and reconciled. */
+    public boolean leavesSums;
+
     /** Reason why the commands must not be sent; null = there is none. */
     public String problem;
 
@@ -86,7 +89,7 @@ public final class Confirmation {
         // Forgotten money can be of sales.
         open.forEach((key, amount) -> openSales += key.source() == kinds.forgotten ? amount : gains.sales.getOrDefault(key, 0L));
         problem = commands.size() <= Checkpoint.MOST_ROWS ? gains.problem
-            : "has money from too many sources. List the codes of its payers in sources-without-bills";
+            : "has money from too many sources. List the codes of its payers in sources-without-bills, or give it a payday";
         if (problem != null) {
             waiting.clear();
         }
@@ -148,6 +151,8 @@ public final class Confirmation {
                     Claim::plus);
             } else if (isConfirmed(key) && rows.size() < Checkpoint.MOST_ROWS - 1) {
                 rows.add(new Row(key.source(), key.date(), -open.remove(key)));
+            } else {
+                leavesSums |= isConfirmed(key);
             }
         }
         waiting.addAll(bySource.values());

@@ -21,6 +21,7 @@ import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,7 +39,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongHashSet;
 
 /** Evidence on the money of one currency, as a run or an operator reports it, and the confirmations that need no payday. Main thread. */
@@ -152,17 +152,15 @@ public final class Confirmations {
         withUnconfirmed.read(ids -> LongStream.of(ids).forEach(others::add));
         others.addAll(rules.claims().keySet());
         for (final SettlementPlan plan : plans) {
-            final LongArrayList claimed = new LongArrayList();
+            final LongHashSet claimed = new LongHashSet();
             MerchantList.accounts(plan, account -> {
                 if (others.remove(account) && rules.claims().containsKey(account)) {
-                    claimed.addLong(account);
+                    claimed.add(account);
                 }
             });
             visit(Confirmer.Rules.of(plan, sources, rules.closed()), claimed, plan.start(), days, rules.closed(), problems);
         }
-        final LongArrayList unlisted = new LongArrayList();
-        others.forEach(unlisted::add);
-        noteUnreconciled(0, visit(rules, unlisted, null, days, rules.closed(), problems));
+        noteUnreconciled(0, visit(rules, others, null, days, rules.closed(), problems));
         return problems;
     }
 
@@ -182,12 +180,12 @@ public final class Confirmations {
         final LocalDate since) throws IOException {
         final Map<Long, String> problems = new TreeMap<>();
         final Confirmer.Rules rules = Confirmer.Rules.of(plan, change(old -> old), today.minusDays(1));
-        final LongArrayList flagged = new LongArrayList();
+        final LongHashSet flagged = new LongHashSet();
         NoteAccount.open(books, plan);
         merchants.forEach(rows -> {
-            // The flag stays for ever, so a mistyped number must not get it.
+            // The flag stays for ever, so only a merchant's account gets it. Another fault of its row must not let it withdraw.
             final List<Account> listed = books
-                .accounts(rows.stream().filter(row -> row.fault() == null).mapToLong(Merchant::account).toArray())
+                .accounts(rows.stream().filter(row -> row.account() != 0).mapToLong(Merchant::account).toArray())
                 .stream().filter(account -> account != null && account.ledger() == ledger && plan.kinds().isMerchant(account.code()))
                 .toList();
             final List<Account> lacking = listed.stream().filter(account -> !account.has(Flag.NEEDS_CONFIRMATION)).toList();
@@ -197,13 +195,12 @@ public final class Confirmations {
                 if (outcome.reason() == Reason.OUT_OF_BOUNDS) { // any other reason concerns one merchant
                     throw Books.declined("the flag needs_confirmation", outcome);
                 }
-                if (outcome.status() != Outcome.Status.SUCCEEDED && Books.free(account) > 0) {
+                if (outcome.status() != Outcome.Status.SUCCEEDED && Books.balance(account) > 0) {
                     problems.put(account.id(), "its flag needs_confirmation was declined as " + outcome.text() + UNSTOPPED);
                 }
             }
             final Stream<Account> stopped = Stops.once(books, listed.stream().filter(account -> account.unconfirmed() > 0).toList());
-            Stream.of(lacking.stream(), interrupted(listed), stopped).flatMap(some -> some).map(Account::id).distinct()
-                .forEach(flagged::addLong);
+            Stream.of(lacking.stream(), interrupted(listed), stopped).flatMap(some -> some).forEach(account -> flagged.add(account.id()));
         });
         visit(rules, flagged, plan.start(), days, since, problems);
         return problems;
@@ -232,10 +229,10 @@ public final class Confirmations {
             .forEach(claim -> sums.merge(claim.source(), claim, Claim::plus));
     }
 
-    /** Accounts that a killed run may have flagged: they have available money, but no chain of confirmations yet. */
+    /** Accounts that a killed run may have flagged: they have confirmed money, but no chain of confirmations yet. */
     private Stream<Account> interrupted(final List<Account> accounts) {
         final List<Account> some = accounts.stream()
-            .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) && Books.free(account) > account.unconfirmed()).toList();
+            .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) && Books.balance(account) > account.unconfirmed()).toList();
         final List<Transfer> chains = books.records(some.stream().map(account -> Checkpoint.firstId(account.id(), 0)).toList());
         return IntStream.range(0, some.size()).filter(i -> chains.get(i).result() == Reason.NOT_FOUND).mapToObj(some::get);
     }
@@ -260,27 +257,27 @@ public final class Confirmations {
     }
 
     /**
-     * Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles. If that fails for an account that may
-     * have too much available, it {@linkplain Stops stops} the account.
+     * Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles. If that fails for an account, it
+     * {@linkplain Stops stops} the account.
      *
      * @param start the {@code start} of their plan, whose paydays alone make money available; null = they have no plan
      */
-    private Collection<Claim> visit(final Confirmer.Rules rules, final LongArrayList ids, final LocalDate start, final DayPostings days,
+    private Collection<Claim> visit(final Confirmer.Rules rules, final LongHashSet some, final LocalDate start, final DayPostings days,
         final LocalDate since, final Map<Long, String> problems) throws IOException {
         final LocalDate cutoff = start == null ? rules.closed() : LocalDate.MIN;
         final Map<Long, Claim> unreconciled = new TreeMap<>();
-        if (ids.isEmpty()) {
+        if (some.isEmpty()) {
             return List.of();
         }
+        final long[] ids = some.stream().mapToLong(Long::longValue).sorted().toArray();
         NoteAccount.open(books, ledger);
-        try (MerchantRows recent = new MerchantRows(ledger, ids.size(), Long.MAX_VALUE, days.directory())) {
-            IntStream.range(0, ids.size()).forEach(i -> recent.place(ids.getLong(i), i / MerchantRows.CHUNK, since));
+        try (MerchantRows recent = new MerchantRows(ledger, ids.length, Long.MAX_VALUE, days.directory())) {
+            IntStream.range(0, ids.length).forEach(i -> recent.place(ids[i], i / MerchantRows.CHUNK, since));
             recent.load(books, days, LocalDate.MAX, false);
-            Workers.run(Math.ceilDiv(ids.size(), MerchantRows.CHUNK), chunk -> {
+            Workers.run(Math.ceilDiv(ids.length, MerchantRows.CHUNK), chunk -> {
                 final Confirmer confirmer = new Confirmer(books, rules);
                 final List<Account> accounts = books
-                    .accounts(IntStream.range(chunk * MerchantRows.CHUNK, ids.size()).limit(MerchantRows.CHUNK)
-                        .mapToLong(ids::getLong).toArray())
+                    .accounts(Arrays.stream(ids, chunk * MerchantRows.CHUNK, ids.length).limit(MerchantRows.CHUNK).toArray())
                     .stream()
                     .filter(account -> account != null && account.ledger() == ledger && account.has(Flag.NEEDS_CONFIRMATION)).toList();
                 final List<Gains> all = accounts.stream().map(account -> confirmer.begin(account.id(), cutoff, start, _ -> false)).toList();
@@ -289,10 +286,8 @@ public final class Confirmations {
                 recent.read(chunk, true, readers);
                 return confirmer.confirm(accounts, all.stream().map(gains -> gains.endRecent(recent, false)).toList());
             }, results -> results.forEach((account, result) -> {
-                if (result.problem != null && (start != null || rules.claims().containsKey(account))) {
+                if (result.problem != null) {
                     problems.put(account, result.problem + (Stops.stop(books, account) ? ". All its money waits for that" : UNSTOPPED));
-                } else if (result.problem != null) {
-                    problems.put(account, result.problem);
                 }
                 addUnreconciled(result.waiting, unreconciled);
             }));

@@ -226,7 +226,9 @@ public final class Gains {
             return;
         }
         if (checkpoint == null) {
-            if (Stops.liftId(row) != null) {
+            if (Checkpoint.isFlag(row) && chainRow == null && start == null) {
+                fail("it has left its list of merchants before its earlier money was made unconfirmed. Put its row back for one run");
+            } else if (Stops.liftId(row) != null) {
                 stops.putIfAbsent(Stops.liftId(row), Math.max(0, row.unconfirmedChange()));
             } else if (OwnCredits.isOfCredit(row)) {
                 passedOn += row.amount();

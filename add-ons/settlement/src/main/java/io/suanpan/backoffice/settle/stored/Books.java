@@ -257,9 +257,14 @@ public record Books(SuanpanClient client) implements Records {
         return send(List.of(command)).get(0);
     }
 
-    /** Balance less holds, of an account that credits raise. */
+    /** Balance of an account that credits raise. */
+    public static long balance(final Account account) {
+        return account.creditsPosted() - account.debitsPosted();
+    }
+
+    /** The same, less holds. */
     public static long free(final Account account) {
-        return account.creditsPosted() - account.debitsPosted() - account.debitsPending();
+        return balance(account) - account.debitsPending();
     }
 
     static boolean isDone(final Outcome outcome) {

@@ -57,6 +57,11 @@ public record Checkpoint(int number, long withheld, LocalDate firstOpen, long ve
         return change(account, NoteAccount.account(account.ledger()), 0).id(id(FLAG, 0, 0, account.id()));
     }
 
+    /** Returns true if a row is that command's. */
+    public static boolean isFlag(final Transfer row) {
+        return row.id().getMostSignificantBits() >>> 40 == FLAG;
+    }
+
     /** Row of this chain. It raises {@code unconfirmed} by a signed amount. The date is as in {@link #dateOf}. */
     public Command row(final Account account, final int index, final long source, final LocalDate date, final long change) {
         return change(account, source, change).id(id(PREFIX, number % NUMBERS, index, account.id()))

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A <em>stop</em> makes all available money of an account unconfirmed, because it is not known how much must be. The account's next chain
- * <em>lifts</em> it. The stops of an account are numbered, and their ids have the form of a {@link Checkpoint}'s.
+ * A <em>stop</em> makes the whole balance of an account unconfirmed, because it is not known how much must be. That includes held money,
+ * which can come back. The account's next chain <em>lifts</em> it. Stops are numbered, and their ids have the form of a chain's.
  */
 public final class Stops {
     private static final long STOP = 0x5E772E;
@@ -26,8 +26,8 @@ public final class Stops {
         final IntFunction<UUID> ids = number -> Checkpoint.id(STOP, number, 0, id);
         final UUID next = ids.apply(books.series(ids).size()); // before the balance, so that only one of two processes stops it
         final Account account = books.accounts(id).getFirst();
-        final long available = Books.free(account) - account.unconfirmed();
-        return available <= 0 || books.send(Checkpoint.change(account, NoteAccount.account(account.ledger()), available).id(next))
+        final long rest = Books.balance(account) - account.unconfirmed();
+        return rest <= 0 || books.send(Checkpoint.change(account, NoteAccount.account(account.ledger()), rest).id(next))
             .status() == Outcome.Status.SUCCEEDED;
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public enum UnpaidReason {
     BAD_ROW("its row in the list of merchants is not valid"),
-    BAD_ACCOUNT("an account of its row is missing, of another kind or plan, or its history is missing or does not add up"),
+    BAD_ACCOUNT("an account of its row is missing, of another kind or plan, or cannot be confirmed. The file of problems says which"),
     BANK_SHORT("the bank account has too little money"),
     DECLINED("an account is frozen, closed or at its limit"),
     UNCLEAR_PAYOUT("an earlier payout waits for an operator, or for money"),
