@@ -13,9 +13,11 @@ import io.suanpan.journal.JournalTail;
 import io.suanpan.journal.LostPlaceException;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.replication.member.ClusterFiles;
+import java.nio.file.Path;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -199,9 +201,13 @@ final class Source implements AutoCloseable {
         }
     }
 
-    /** For a feed that finds no file with its cursor. A restore loses that file, and with it the only sign of lost events. */
+    /**
+     * For a feed that finds no file with its cursor. A restore loses that file, and with it the only sign of lost events. Until its node
+     * has started, a restored directory has only the mark. A standby always has that.
+     */
     void requireNeverRestored() {
-        if (LineageNote.ofData(files.directory()).epoch() != 0) {
+        final Path data = files.directory();
+        if (LineageNote.ofData(data).epoch() != 0 || (RestoreMark.exists(data) && !new ClusterFiles(data).isCopy())) {
             throw VerbException.failed("the books were restored, and this feed has no cursor, so its receiver can have events that they"
                 + " lack. Start once with --from ID, the id of the receiver's last event; or with --restart if it has none", null);
         }

@@ -33,6 +33,7 @@ import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.standalone.notes.FeedNotes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -280,6 +281,9 @@ class FeedTest {
         once(data, "--name shop");
         final long identity = Cursor.parse(Events.idOf(once(data, "").get(0))).identity();
 
+        RestoreMark.put(data); // the node has not started since
+        requireRefusal(data, "--to - --once --name early", "the books were restored, and this feed has no cursor");
+        RestoreMark.remove(data);
         LineageNote.write(data.resolve("journal"), new Lineage(identity, 1, sequence - 1, 0, true));
         requireRefusal(data, "--to - --once --name shop", "restored to sequence " + (sequence - 1));
         LineageNote.write(data.resolve("journal"), new Lineage(identity, 1, sequence, 0, true));
