@@ -169,6 +169,10 @@ final class ImportCheck {
     }
 
     private void checkRoom() {
+        if (room.accounts == 0 && !due.isEmpty()) { // the node hides its counts
+            fault(0, "this API key cannot import. Use one without restrictions, or of the role transact without --accounts and --scopes");
+            return;
+        }
         final long size = Math.max(room.accountsUsed + accounts, room.namesUsed + names);
         requireRoom("accounts", accounts, room.accounts - room.accountsUsed, "--accounts " + size);
         requireRoom("names and owners", names, room.accounts - room.namesUsed, "--accounts " + size);

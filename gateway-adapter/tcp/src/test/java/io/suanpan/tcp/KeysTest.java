@@ -14,11 +14,13 @@ import io.suanpan.access.Wire;
 import io.suanpan.client.Account;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
+import io.suanpan.client.OpeningBalance;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Outcome.Status;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.UnansweredException;
+import io.suanpan.client.WalletImport;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
@@ -130,6 +132,19 @@ class KeysTest {
                 StatementRow.readInBulk(Long.MAX_VALUE, 2), StatementRow.readRange(2, 1))
                 .forEach(bad -> assertThrows(IllegalArgumentException.class, () -> euros.within(LONG).execute(bad)));
         }
+    }
+
+    @Test
+    void shouldNameTheKeyThatCannotImport() throws IOException {
+        final String shop = file.createWithin("shop", Role.TRANSACT, 0, null, Bounds.parse("accounts=1-9"));
+        keys.look();
+        final List<String> faults = new ArrayList<>();
+        try (SuanpanClient client = client(shop);
+            WalletImport wallets = new WalletImport(client.within(LONG), 156, 1, (_, text) -> faults.add(text.split("\\.", -1)[0]))) {
+            wallets.add(new OpeningBalance(1, 2, 2004, 5));
+            wallets.expectTotal(5).run();
+        }
+        assertEquals(List.of("this API key cannot import"), faults);
     }
 
     @Test
