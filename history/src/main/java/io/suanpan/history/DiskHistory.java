@@ -261,15 +261,20 @@ public final class DiskHistory implements RecordHistory {
     @Override
     public long find(final long idLo, final long idHi, final long floor, final long upTo, final long[] row) {
         requireWorking();
-        // Where rows are lost, only a row that is found gives a certain answer.
-        final long found = store.find(idHi, idLo, floor, store.lost() > 0 ? Long.MAX_VALUE : upTo, row);
-        return found == LOST ? rebuilt.find(idHi, idLo, row, store.lost()) : found;
+        ahead.onFind(System::nanoTime);
+        try {
+            // Where rows are lost, only a row that is found gives a certain answer.
+            final long found = store.find(idHi, idLo, floor, store.lost() > 0 ? Long.MAX_VALUE : upTo, row);
+            return found == LOST ? rebuilt.find(idHi, idLo, row, store.lost()) : found;
+        } finally {
+            ahead.onFound();
+        }
     }
 
     @Override
     public void searchAhead(final Supplier<List<Wanted>> ids, final long upTo) {
-        if (store.files().isSlow()) {
-            ahead.begin(ids.get(), id -> find(id.idLo(), id.idHi(), id.floor(), upTo, new long[ROW]));
+        if (store.files().isSlow() && ahead.isAlone(System.nanoTime())) {
+            ahead.begin(ids.get(), id -> store.find(id.idHi(), id.idLo(), id.floor(), upTo, new long[ROW]));
         }
     }
 

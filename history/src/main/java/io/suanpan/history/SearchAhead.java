@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Threads that search the ids of a batch at once, so that their waits for the disk overlap. They only fill the caches: the batch's own
@@ -18,10 +19,31 @@ final class SearchAhead implements AutoCloseable {
     private static final int THREADS_A_BATCH = 8;
     /** A call on an order has about so many ids. */
     private static final int IDS_A_TURN = 2;
+    private static final long OVERLAP_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** It has no queue, because a late search would help nobody. */
     private final ExecutorService threads = new ThreadPoolExecutor(0, THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(),
         Thread.ofPlatform().name("history-ahead").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final AtomicInteger finding = new AtomicInteger();
+    /** Time at which two batches have last searched at once. */
+    private volatile long overlapNs = System.nanoTime() - OVERLAP_NS;
+
+    /** Notes that a batch's own thread begins a search. */
+    void onFind(final LongSupplier clockNs) {
+        if (finding.incrementAndGet() > 1) {
+            overlapNs = clockNs.getAsLong();
+        }
+    }
+
+    /** Notes the end of that search. */
+    void onFound() {
+        finding.decrementAndGet();
+    }
+
+    /** Returns false if several batches search at once. Their waits overlap anyway, and further work would only fill the cores. */
+    boolean isAlone(final long nowNs) {
+        return nowNs - overlapNs >= OVERLAP_NS;
+    }
 
     /** Begins to search some ids, in about their order. Does not wait. */
     void begin(final List<RecordHistory.Wanted> ids, final Consumer<RecordHistory.Wanted> search) {

@@ -42,6 +42,19 @@ class SearchAheadTest {
         assertEquals(32, searched.size());
     }
 
+    @Test
+    void shouldNotHelpSoonAfterTwoBatchesHaveSearchedAtOnce() {
+        try (SearchAhead ahead = new SearchAhead()) {
+            final long nowNs = System.nanoTime();
+            ahead.onFind(() -> nowNs);
+            ahead.onFound();
+            ahead.onFind(() -> nowNs);
+            final boolean withOne = ahead.isAlone(nowNs);
+            ahead.onFind(() -> nowNs);
+            assertEquals(List.of(true, false, true), List.of(withOne, ahead.isAlone(nowNs + 1_000), ahead.isAlone(nowNs + 1_000_000_000)));
+        }
+    }
+
     private void search(final Wanted id) {
         searched.add(id.idLo());
         disk.join();
