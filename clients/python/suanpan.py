@@ -22,6 +22,7 @@ import ssl
 import threading
 import time
 import weakref
+from collections import deque
 from concurrent.futures import Future
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
@@ -1082,6 +1083,8 @@ class _LeaderSearch:
 
 def _sendable(name: str, value: Any) -> Any:
     """Converts a value for JSON. Refuses one that would arrive as another."""
+    if (type(value) is str and value.isascii()) or (type(value) is int and name not in _TEXTS):
+        return value
     if isinstance(value, dict) and name not in _TEXTS:
         return {member: _sendable(member, one) for member, one in value.items()}
     if isinstance(value, (list, tuple)) and name not in _TEXTS:
@@ -1105,7 +1108,8 @@ def _number(value: Any) -> Any:
 def _exact(value: Any, name: str = "") -> Any:
     """Converts the integers of an answer. The keys of metadata are the caller's, and say nothing about their values."""
     if isinstance(value, dict) and name != "metadata":
-        return {member: one if isinstance(one, int) else _exact(one, member) for member, one in value.items()}
+        return {member: one if type(one) is int or (type(one) is str and member not in _INTEGERS) else _exact(one, member)
+                for member, one in value.items()}
     if isinstance(value, list):
         return [_exact(one) for one in value]
     return _number(value) if name in _INTEGERS else value
@@ -1131,6 +1135,8 @@ class _Sender:
         self._addresses = addresses
         self._key = key
         self._deadline_s = deadline_s
+        self._submitted: deque[_Call] = deque()  # those that the loop has not seen yet
+        self._is_woken = False
         self._waiting: Dict[_Call, None] = {}  # those that are not on their way, in their order
         self._task: Optional[asyncio.Task[None]] = None
         self._connection: Optional[_Connection] = None
@@ -1141,9 +1147,24 @@ class _Sender:
         self._trouble = "none"
         self._is_read_only = False  # whether the last refusal said so, and no answer has come since
 
-    def add(self, call: _Call) -> None:
-        self._waiting[call] = None
-        call.deadline = self._loop.call_later(self._deadline_s, self._give_up, call)
+    def submit(self, call: _Call) -> Future[Outcome]:
+        """Passes a call to the loop, from any thread. Calls that come before the loop has woken share that wake-up."""
+        self._submitted.append(call)
+        if not self._is_woken:
+            try:
+                self._is_woken = True
+                self._loop.call_soon_threadsafe(self._add)
+            except BaseException:  # such as a KeyboardInterrupt; the next call must wake it
+                self._is_woken = False
+                raise
+        return call.future
+
+    def _add(self) -> None:
+        self._is_woken = False  # first, so that no call is left behind
+        for _ in range(len(self._submitted)):
+            call = self._submitted.popleft()
+            self._waiting[call] = None
+            call.deadline = self._loop.call_later(self._deadline_s, self._give_up, call)
         if not self._task or self._task.done():
             self._task = self._loop.create_task(self._send())
 
@@ -1525,7 +1546,7 @@ class Client:
         first = {name: _sendable(name, value) for name, value in wanted.items()}
         query = {**first, "min_sequence": self._commands.sequence}
         while query:
-            page = self._submit(self._reads, _Call(f"/v1/orders?{urlencode(query)}", "", "")).result()
+            page = self._reads.submit(_Call(f"/v1/orders?{urlencode(query)}", "", "")).result()
             if not page.answer:
                 raise _unread(page)
             yield from page.answer["orders"]
@@ -1551,7 +1572,7 @@ class Client:
         query = {"limit": "500", "reversed": str(newest_first).lower(), "min_sequence": str(self._commands.sequence)}
         while query:
             path = f"/v1/accounts/{account}/transfers?{urlencode(query)}"
-            page = self._submit(self._reads, _Call(path, "", "")).result()
+            page = self._reads.submit(_Call(path, "", "")).result()
             if not page.answer:
                 raise _unread(page)
             yield from page.answer["transfers"]
@@ -1563,7 +1584,7 @@ class Client:
         Raises a TimeoutError if no node answers.
         """
         query = urlencode({"reference": _sendable("reference", reference), "min_sequence": self._commands.sequence})
-        found = self._submit(self._reads, _Call(f"/v1/transfers?{query}", "", "")).result()
+        found = self._reads.submit(_Call(f"/v1/transfers?{query}", "", "")).result()
         if not found.answer:
             raise _unread(found)
         return found.answer["transfers"]  # type: ignore[no-any-return]
@@ -1588,11 +1609,7 @@ class Client:
             raise ValueError(f"the command has more than {_LONGEST_COMMAND:,} characters")
         is_derived = op in _WITH_ID and "id" not in sent
         id = payment_id(sent["op"], sent["reference"], sent.get("attempt", 1)) if is_derived else str(sent.get("id", ""))
-        return self._submit(self._commands, _Call("/v1/commands", text, id, members.get("dry_run") is True))
-
-    def _submit(self, sender: _Sender, call: _Call) -> Future[Outcome]:
-        self._loop.call_soon_threadsafe(sender.add, call)
-        return call.future
+        return self._commands.submit(_Call("/v1/commands", text, id, members.get("dry_run") is True))
 
     def _begin(self) -> None:
         self._loop = _shared_loop()
