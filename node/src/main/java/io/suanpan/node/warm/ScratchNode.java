@@ -36,11 +36,13 @@ final class ScratchNode implements AutoCloseable {
 
     private static final int TIMEOUT_MS = 30_000;
     private static final int PORT_ATTEMPTS = 20;
+    /** It takes many snapshots, because a node's first one would discard all code that was compiled without any. */
     private static final String SETTINGS = """
         ledger { transfers = 262144, holds = 10000, velocities = 1000 }
         history { filter-bytes = 16 MiB, cache-bytes = 16 MiB }
         journal { block-bytes = 16 MiB, ring-bytes = 16 MiB, cached-bytes = 32 MiB }
         node.checkpoint-commands = 50000, http.port = 0
+        snapshot.every-commands = 10000, cluster.snapshot.every-commands = 10000
         """;
 
     private final Path directory;
