@@ -18,7 +18,6 @@ import io.suanpan.node.cli.JournalChoice;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.replication.member.ClusterFiles;
 import java.nio.file.Path;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
