@@ -42,6 +42,7 @@ async function all(rows) {
 }
 
 test("it stops when the books lack what it has seen", async () => {
+    await client.openAccount({id: CHANNEL, ledger: CNY, code: 1}); // books get their identity with their first command
     const first = new Client(NODE, {deadlineMs});
     const {answer} = await first.lookupAccount({id: 1});
     const [identity, sequence, timestamp] = first.seen.split("-");
