@@ -89,7 +89,7 @@ class StoppedMerchantTest {
         shop.end("1,200", "2,57", "3,130");
         assertTrue(night(Outcome.STOPPED, TASK).json().contains("--confirm-source 1002"));
         assertEquals(Map.of(MERCHANT, 100L), shop.bankFile(1));
-        assertEquals(0, available());
+        assertEquals(-100, available(), "a payout that comes back must not free what the break withholds");
 
         assertTrue(assertThrows(SettleException.class, () -> decide(7)).getMessage().contains(TASK));
         decide(30);
@@ -184,6 +184,35 @@ class StoppedMerchantTest {
         shop.cut();
         assertTrue(assertThrows(BadInputException.class, () -> shop.settlement().run(Shop.day(1))).getMessage().contains("missing-bill"));
         assertEquals(Shop.day(0), shop.settled());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"12OO1,Market,2,late,", "\"12001,Market,2,late,\n5,Other\",3,late,"})
+    void shouldConfirmNothingOfAnAccountThatAListCanHide(final String row) throws IOException {
+        fix();
+        shop.merchants(MARKET + ",Market,2,late,");
+        shop.night();
+        shop.merchants(row);
+        shop.end();
+        assertTrue(shop.night().json().contains("it can belong to a list that is not valid"));
+        assertEquals(0, available());
+    }
+
+    @Test
+    void shouldStopAnAccountWithAClaimWhileItsListCannotBeRead() throws IOException {
+        shop.terms(LATE + "sources-without-bills = [1003], terms.default.minimum = 5000");
+        shop.send(shop.posting(Command.transfer(), CHANNEL, MARKET, 600, 1).userData64(1));
+        shop.end("1,600");
+        night(Outcome.DONE, "");
+        assertEquals(PAYERS + 600, available());
+        shop.merchants("\"12001,Market,2,default,\n5,Other\",3,late,");
+        shop.bill(1, "1,600,no");
+        night(Outcome.BAD_INPUT, "withheld: 6.00");
+        assertTrue(available() <= 0);
+
+        shop.merchants(MARKET + ",Market,2,default,");
+        shop.night();
+        assertEquals(PAYERS, available());
     }
 
     private void fix() throws IOException {

@@ -327,6 +327,23 @@ class ConfirmationTest {
     }
 
     @Test
+    void shouldStillAskForTheMirrorAfterAPlanHasGotBills() throws IOException {
+        shop.plan("missing-bill = pay, terms.default.cycle = \"T+0\"");
+        shop.merchants(1);
+        shop.settlement().run(shop.cut());
+        transfer(shop.bank, 1, 50);
+        shop.send(Command.openAccount(Long.MAX_VALUE - shop.bank).ledger(156).code(1001));
+        transfer(Long.MAX_VALUE - shop.bank, 1, 100);
+        final LocalDate date = shop.cut();
+        shop.settlement().run(date);
+        assertEquals(Map.of(1, 100L), shop.payouts(date));
+
+        shop.plan("missing-bill = wait, terms.default.cycle = \"T+0\"");
+        night();
+        assertEquals(List.of(shop.bank), confirmations().unreconciled().stream().map(Unreconciled::source).toList());
+    }
+
+    @Test
     void shouldNotConfirmAgainWhatSomebodyElseHasConfirmed() throws IOException {
         shop.merchants(1);
         night();

@@ -113,6 +113,7 @@ public final class Confirmation {
             open.merge(new Gains.Key(date, kinds.of(kinds.forgotten)), -excess, Math::addExact);
         }
         excess = take(excess, key -> regrouped.contains(key.date()) && isConfirmed(key)); // not in place of a sum that waits
+        excess = take(excess, key -> regrouped.contains(key.date()) && key.source() != kinds.mirror); // whose kind does not change
         excess = take(excess, key -> gains.confirmedByOthers.contains(key.source()) || regrouped.contains(key.date()));
         withheld -= Math.max(0, take(excess, _ -> true));
     }

@@ -21,6 +21,7 @@ import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -139,7 +140,8 @@ public final class Confirmations {
     }
 
     /**
-     * Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once.
+     * Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once. While
+     * a list hides accounts, nobody knows which those are: none is confirmed, and those with claims are stopped.
      *
      * @return the problem of each account for which that has failed. The others are done
      */
@@ -151,16 +153,29 @@ public final class Confirmations {
         final Map<Long, String> problems = new TreeMap<>();
         withUnconfirmed.read(ids -> LongStream.of(ids).forEach(others::add));
         others.addAll(rules.claims().keySet());
+        final List<String> hiding = new ArrayList<>();
         for (final SettlementPlan plan : plans) {
             final LongHashSet claimed = new LongHashSet();
-            MerchantList.accounts(plan, account -> {
-                if (others.remove(account) && rules.claims().containsKey(account)) {
-                    claimed.add(account);
-                }
-            });
+            try {
+                MerchantList.forEach(plan, rows -> rows.forEach(row -> {
+                    if (row.account() == 0) {
+                        hiding.add(row.fault());
+                    } else if (others.remove(row.account()) && rules.claims().containsKey(row.account())) {
+                        claimed.add(row.account());
+                    }
+                }));
+            } catch (final BadInputException e) {
+                hiding.add(e.getMessage());
+            }
             visit(Confirmer.Rules.of(plan, sources, rules.closed()), claimed, plan.start(), days, rules.closed(), problems);
         }
-        noteUnreconciled(0, visit(rules, others, null, days, rules.closed(), problems));
+        if (hiding.isEmpty()) {
+            noteUnreconciled(0, visit(rules, others, null, days, rules.closed(), problems));
+            return problems;
+        }
+        final String problem = "it can belong to a list that is not valid: " + hiding.getFirst();
+        books.accounts(List.copyOf(others)).stream().filter(this::isFlagged).map(Account::id)
+            .forEach(id -> problems.put(id, rules.claims().containsKey(id) ? stop(rules, id, problem) : problem));
         return problems;
     }
 
@@ -237,6 +252,16 @@ public final class Confirmations {
         return IntStream.range(0, some.size()).filter(i -> chains.get(i).result() == Reason.NOT_FOUND).mapToObj(some::get);
     }
 
+    private boolean isFlagged(final Account account) {
+        return account != null && account.ledger() == ledger && account.has(Flag.NEEDS_CONFIRMATION);
+    }
+
+    /** Returns the problem, with the state of the account's money. */
+    private String stop(final Confirmer.Rules rules, final long account, final String problem) {
+        final boolean isStopped = Stops.stop(books, account, Claim.sum(rules.claims().getOrDefault(account, List.of())));
+        return problem + (isStopped ? ". All its money waits for that" : UNSTOPPED);
+    }
+
     private static boolean isOf(final long channel, final Claim claim) {
         return claim.source() == channel && !claim.cause().isOfSource();
     }
@@ -278,8 +303,7 @@ public final class Confirmations {
                 final Confirmer confirmer = new Confirmer(books, rules);
                 final List<Account> accounts = books
                     .accounts(Arrays.stream(ids, chunk * MerchantRows.CHUNK, ids.length).limit(MerchantRows.CHUNK).toArray())
-                    .stream()
-                    .filter(account -> account != null && account.ledger() == ledger && account.has(Flag.NEEDS_CONFIRMATION)).toList();
+                    .stream().filter(this::isFlagged).toList();
                 final List<Gains> all = accounts.stream().map(account -> confirmer.begin(account.id(), cutoff, start, _ -> false)).toList();
                 final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
                 all.forEach(gains -> readers.put(gains.account, (row, _, origin) -> confirmer.onRecent(gains, row, origin)));
@@ -287,7 +311,7 @@ public final class Confirmations {
                 return confirmer.confirm(accounts, all.stream().map(gains -> gains.endRecent(recent, false)).toList());
             }, results -> results.forEach((account, result) -> {
                 if (result.problem != null) {
-                    problems.put(account, result.problem + (Stops.stop(books, account) ? ". All its money waits for that" : UNSTOPPED));
+                    problems.put(account, stop(rules, account, result.problem));
                 }
                 addUnreconciled(result.waiting, unreconciled);
             }));

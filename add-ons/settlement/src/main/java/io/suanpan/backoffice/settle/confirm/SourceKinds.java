@@ -26,7 +26,7 @@ final class SourceKinds {
     private final Set<Integer> codes;
     private final Set<Long> channels;
     /** A transfer from the bank can repeat a returned payout, so it needs an operator whatever the plan says. */
-    private final long mirror;
+    final long mirror;
     private final Map<Long, Long> known = new HashMap<>();
 
     SourceKinds(final Books books, final Confirmer.Rules rules) {

@@ -21,12 +21,16 @@ public final class Stops {
 
     private Stops() {}
 
-    /** Stops an account. Returns false if money stays available. */
-    public static boolean stop(final Books books, final long id) {
+    /**
+     * Stops an account that has the flag. Returns false if money stays available.
+     *
+     * @param claimed amount that it stops beyond the balance, because a payout that comes back is available at once
+     */
+    public static boolean stop(final Books books, final long id, final long claimed) {
         final IntFunction<UUID> ids = number -> Checkpoint.id(STOP, number, 0, id);
         final UUID next = ids.apply(books.series(ids).size()); // before the balance, so that only one of two processes stops it
         final Account account = books.accounts(id).getFirst();
-        final long rest = Books.balance(account) - account.unconfirmed();
+        final long rest = Math.addExact(Books.balance(account), claimed) - account.unconfirmed();
         return rest <= 0 || books.send(Checkpoint.change(account, NoteAccount.account(account.ledger()), rest).id(next))
             .status() == Outcome.Status.SUCCEEDED;
     }
