@@ -86,7 +86,6 @@ public final class Settlement {
             throw new SettleException(describe(returned.get(0)) + " Run this command again to settle");
         }
         final List<Path> late = outbox.publish(runs);
-        requireBillsIfKnown(date);
         if (isSettled(runs, date)) {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late).withTask(carryOverAfter(runs));
         }
@@ -125,13 +124,6 @@ public final class Settlement {
         }
         releaseStrays(runs, runs.of(date));
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
-    }
-
-    private void requireBillsIfKnown(final LocalDate date) {
-        if (plan.paysWithoutBills() && confirmations(date.plusDays(1)).sources().channels().findAny().isPresent()) {
-            throw new BadInputException(plan.file() + ": has missing-bill = pay, but the end-of-day run has reconciled a channel of its "
-                + "currency. Remove that setting. Money without bills then needs sources-without-bills, or settle --confirm-source");
-        }
     }
 
     /** An earlier release can have settled all dates. Until its merchants have the flag, a withdrawal can take what it has withheld. */
@@ -207,7 +199,6 @@ public final class Settlement {
     public SettleReport dryRun(final LocalDate date) throws IOException {
         final String newestFile = outbox.newestDate(books.identity());
         final Runs runs = runs();
-        requireBillsIfKnown(date);
         if (isSettled(runs, date)) {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), List.of());
         }

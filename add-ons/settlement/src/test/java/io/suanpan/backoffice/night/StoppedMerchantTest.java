@@ -16,7 +16,6 @@ import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
-import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -176,14 +175,6 @@ class StoppedMerchantTest {
         shop.end();
         shop.night();
         assertEquals(PAYERS + 1_200, shop.bankFile(3).get(MARKET) + shop.bankFile(4).getOrDefault(MARKET, 0L));
-    }
-
-    @Test
-    void shouldRefuseToPayWithoutBillsOnceAChannelIsReconciled() throws IOException {
-        shop.terms("missing-bill = pay");
-        shop.cut();
-        assertTrue(assertThrows(BadInputException.class, () -> shop.settlement().run(Shop.day(1))).getMessage().contains("missing-bill"));
-        assertEquals(Shop.day(0), shop.settled());
     }
 
     @ParameterizedTest
