@@ -15,6 +15,7 @@ import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Command;
@@ -23,6 +24,7 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -124,17 +127,29 @@ final class MerchantChunk {
         final List<MerchantSettlement> open = all.stream().filter(each -> mode != Mode.REWRITE && each.cause == null && !each.isBooked)
             .toList();
         open.stream().filter(each -> schedule.cutoff(each.merchant.terms()) != null).forEach(this::onPayday);
-        final Run previous = schedule.withUnpaidMerchants();
-        for (final SettlementStep step : previous == null ? List.<SettlementStep>of()
-            : List.of(SettlementStep.ARREARS, SettlementStep.PAYOUT)) {
-            ask(open.stream().filter(each -> each.proceeds == null && each.merchant.terms().cycle().kind() != Cycle.Kind.PAUSED).toList(),
-                each -> step.id(previous.bookDate(), each.id()), books::records, (each, record) -> {
-                    // Release 0.3 has left only the declined payout.
-                    if (step == SettlementStep.ARREARS ? record.result() != Reason.NOT_FOUND : record.result() == Reason.DECLINED) {
-                        onPayday(each);
-                    }
-                });
+        final LocalDate previous = schedule.dateBefore(schedule.date);
+        activateIf(open, SettlementStep.ARREARS, previous, result -> result != Reason.NOT_FOUND); // of any plan
+        if (schedule.withUnpaidMerchants() != null) { // release 0.3 has left only the declined payout
+            activateIf(open, SettlementStep.PAYOUT, previous, Reason.DECLINED::equals);
         }
+        for (Run run = schedule.runs.before(schedule.date); run != null
+            && schedule.runs.attribute(run, RunAttribute.UNNAMED) > 0; run = schedule.runs.before(run.bookDate())) {
+            final LocalDate date = run.bookDate();
+            activateIf(open.stream().filter(each -> schedule.hasPayday(each.merchant.terms(), date)).toList(), SettlementStep.PAYOUT, date,
+                Reason.NOT_FOUND::equals);
+            activateIf(open, SettlementStep.ARREARS, schedule.dateBefore(date), result -> result != Reason.NOT_FOUND);
+        }
+    }
+
+    /** Gives a payday to those of some merchants whose record of a date shows that they were left out. */
+    private void activateIf(final List<MerchantSettlement> some, final SettlementStep step, final LocalDate date,
+        final Predicate<Reason> isLeftOut) {
+        ask(some.stream().filter(each -> each.proceeds == null && each.merchant.terms().cycle().kind() != Cycle.Kind.PAUSED).toList(),
+            each -> step.id(date, each.id()), books::records, (each, record) -> {
+                if (isLeftOut.test(record.result())) {
+                    onPayday(each);
+                }
+            });
     }
 
     private void onPayday(final MerchantSettlement each) {

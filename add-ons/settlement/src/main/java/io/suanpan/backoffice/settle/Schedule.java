@@ -53,7 +53,7 @@ final class Schedule {
         previousNs = previous == null ? 0 : previous.begunNs();
         for (final Terms terms : plan.terms()) {
             final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
-            final LocalDate before = terms.cycle().cutoff(previous == null ? date.minusDays(1) : previous.bookDate(), plan.calendar());
+            final LocalDate before = terms.cycle().cutoff(dateBefore(date), plan.calendar());
             if (cutoff.isAfter(before)) {
                 cutoffs.put(terms.name(), cutoff);
                 settledNs.put(terms.name(), dueNs(before));
@@ -82,6 +82,16 @@ final class Schedule {
     /** Returns true if a restore has lost the run, and the bank has its file. */
     boolean isLost() {
         return !date.isAfter(runs.sentBeforeRestore());
+    }
+
+    /** Date of the run before a date, or else the day before. */
+    LocalDate dateBefore(final LocalDate later) {
+        return runs.before(later) == null ? later.minusDays(1) : runs.before(later).bookDate();
+    }
+
+    /** Returns true if some terms have had a payday between the run of a date and the one before. */
+    boolean hasPayday(final Terms terms, final LocalDate settled) {
+        return terms.cycle().cutoff(settled, plan.calendar()).isAfter(terms.cycle().cutoff(dateBefore(settled), plan.calendar()));
     }
 
     /** The run before, if it has left merchants unpaid; otherwise null. */

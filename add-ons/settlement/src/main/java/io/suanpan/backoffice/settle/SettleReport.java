@@ -19,7 +19,7 @@ import java.util.Map;
  * @param run   null = the figures are those of the pass
  * @param pass  null = this call has read no merchant
  * @param files files that this call has put into the output directory
- * @param task  task of an operator if the carry-over of a merchant has failed, and no settlement has named it; null = there is none
+ * @param task  task of an operator if the carry-over of a merchant has failed; null = there is none
  */
 public record SettleReport(
     Outcome outcome, SettlementPlan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files, String task) {

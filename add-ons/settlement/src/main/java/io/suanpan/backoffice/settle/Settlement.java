@@ -338,6 +338,12 @@ public final class Settlement {
             throw new SettleException("book date " + date + " is not closed. Settle it after the next day_cut");
         }
 
+        if (plan.paysWithoutBills() && confirmations(date.plusDays(1)).sources().channels().map(Sources.Range::reported)
+            .max(LocalDate::compareTo).filter(reported -> !reported.isAfter(date)).isPresent()) {
+            throw new BadInputException(plan.file() + ": has missing-bill = pay, but its currency has a channel, and no end-of-day run has "
+                + "looked for the bill of " + date + ", which can deny sales. Remove that setting, and run suanpan night. If the "
+                + "channel sends no more bills, use settle --confirm-source");
+        }
         return accounts.get(0);
     }
 
@@ -413,6 +419,9 @@ public final class Settlement {
         }
         if (pass.unexplained > 0) {
             runs.with(plan, runs.of(date), RunAttribute.UNEXPLAINED, pass.unexplained);
+        }
+        if (pass.unnamed > 0) {
+            runs.with(plan, runs.of(date), RunAttribute.UNNAMED, pass.unnamed);
         }
         final Runs ended = runs.end(plan, runs.of(date), pass.totals, pass.bankFile, pass.problems.count(), nonce);
         final List<Path> files = outbox.publish(ended);

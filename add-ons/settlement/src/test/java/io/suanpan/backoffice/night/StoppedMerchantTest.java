@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.night.NightReport.Outcome;
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.SettleException;
@@ -16,9 +17,11 @@ import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -204,6 +207,37 @@ class StoppedMerchantTest {
         shop.merchants(MARKET + ",Market,2,default,");
         shop.night();
         assertEquals(PAYERS, available());
+    }
+
+    /** An earlier release has withheld the money, but has given no flag. */
+    @ParameterizedTest
+    @ValueSource(strings = {"12OO1,Market,2,late,", "\"12001,Market,2,late,\n5,Other\",3,late,"})
+    void shouldStopAnAccountWithAClaimThatAListHasAlwaysHidden(final String row) throws IOException {
+        fix();
+        shop.merchants(row);
+        Sources.change(new Books(shop.client), 156, Shop.day(1), old -> old.with(_ -> false, List.of(
+            new Claim(MARKET, 600, Claim.Cause.CHARGEBACK, Shop.day(0), new UUID(0, 1), 1003, new UUID(0, 2), 600, Shop.day(0)))));
+        final String report = shop.night().json();
+        assertTrue(report.contains("it can belong to a list that is not valid"), report);
+        assertTrue(available() <= 0);
+        shop.merchants(MARKET + ",Market,2,default,");
+        shop.end();
+        shop.night();
+        assertEquals(Map.of(MARKET, PAYERS - 600L), shop.bankFile(1));
+    }
+
+    @Test
+    void shouldPayWithoutABillOnlyIfTheEndOfDayRunHasLookedForIt() throws IOException {
+        shop.merchants();
+        shop.pay(1, 600);
+        shop.cut();
+        shop.terms("missing-bill = pay");
+        assertTrue(assertThrows(BadInputException.class, () -> shop.settlement().run(Shop.day(1))).getMessage().contains("missing-bill"));
+        assertThrows(BadInputException.class, () -> shop.settlement().dryRun(Shop.day(1)));
+        shop.terms("");
+        night(Outcome.WAITING, "");
+        shop.terms("missing-bill = pay");
+        assertEquals(600, shop.settlement().run(Shop.day(1)).total());
     }
 
     private void fix() throws IOException {

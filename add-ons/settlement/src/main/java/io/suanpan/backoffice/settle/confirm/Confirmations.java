@@ -174,6 +174,10 @@ public final class Confirmations {
             return problems;
         }
         final String problem = "it can belong to a list that is not valid: " + hiding.getFirst();
+        books.send(books.accounts(List.copyOf(others)).stream() // an earlier release has withheld their money without the flag
+            .filter(account -> account != null && account.ledger() == ledger && !isFlagged(account)
+                && rules.claims().containsKey(account.id()) && plans.stream().anyMatch(plan -> plan.kinds().isMerchant(account.code())))
+            .map(Checkpoint::flag).toList());
         books.accounts(List.copyOf(others)).stream().filter(this::isFlagged).map(Account::id)
             .forEach(id -> problems.put(id, rules.claims().containsKey(id) ? stop(rules, id, problem) : problem));
         return problems;
@@ -233,6 +237,7 @@ public final class Confirmations {
         sources = null;
         return sources().claims().stream().filter(claim -> claim.cause().isOfSource())
             .filter(claim -> claim.account() == 0 || plans.stream().anyMatch(plan -> plan.controlAccount() == claim.account()))
+            .filter(claim -> plans.stream().noneMatch(plan -> plan.controlAccount() == claim.account() && needsNoBills(plan, claim.source())))
             .filter(claim -> Stream.of(claim.since(), claim.changed())
                 .anyMatch(date -> !sources.covers(claim.source(), date) && !sources.awaits(claim.source(), date, today.minusDays(1))))
             .map(claim -> new Unreconciled(claim.source(), claim.amount(), claim.since(), claim.changed(), claim.account())).toList();
@@ -250,6 +255,12 @@ public final class Confirmations {
             .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) && Books.balance(account) > account.unconfirmed()).toList();
         final List<Transfer> chains = books.records(some.stream().map(account -> Checkpoint.firstId(account.id(), 0)).toList());
         return IntStream.range(0, some.size()).filter(i -> chains.get(i).result() == Reason.NOT_FOUND).mapToObj(some::get);
+    }
+
+    private boolean needsNoBills(final SettlementPlan plan, final long source) {
+        final SourceKinds kinds = new SourceKinds(books, Confirmer.Rules.of(plan, sources, today.minusDays(1)));
+        kinds.load(Stream.of(source));
+        return kinds.of(source) == kinds.unbilled;
     }
 
     private boolean isFlagged(final Account account) {

@@ -36,7 +36,9 @@ public enum RunAttribute {
     /** Money that is due waits. The number is the first epoch day whose postings the next run needs for it. */
     WAITING,
     /** The payouts of the dates that a restore has lost agree with the bank's files. */
-    COMPARED;
+    COMPARED,
+    /** Number of rows of the list that name no account, so that no note can say whose payday has passed. */
+    UNNAMED;
 
     private static final RunAttribute[] ALL = values();
 
