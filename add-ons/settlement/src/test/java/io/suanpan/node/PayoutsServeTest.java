@@ -58,6 +58,7 @@ class PayoutsServeTest {
                   "refunds":-1000,"fees":-150,"answered":false,"in_doubt":false}]}]"""), plans());
             assertTrue(PayoutNumber.parse("20261127-21").holdId().toString().startsWith(payout.get("own_id_prefix") + "00-"));
 
+            Files.delete(home.resolve("out/payouts-2026-11-27.csv"));
             settleWith("--decide", "20261127-22", "--as", "rejected");
             assertEquals("false true", flags());
             settleWith("--decide", "20261127-21", "--as", "paid");

@@ -104,6 +104,8 @@ class SettleServeTest {
         node.post("{'op':'day_cut','book_date':'2024-11-29'}");
         assertSays(0, "30.00 CNY to 1 merchant", "--book-date", "2024-11-28");
         assertTrue(Files.exists(home.resolve("payouts/payouts-2024-11-28.csv")));
+        node.post("{'op':'day_cut','book_date':'2024-12-20','flags':['far_ahead']}");
+        assertSays(4, "2024-11-28: if the bank file is still in", "--book-date", "2024-12-19");
     }
 
     private static void trade(final SuanpanClient client) {

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.night.NightPlan;
 import io.suanpan.backoffice.settle.HeldBackMerchants;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
+import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.LostPayouts;
@@ -41,9 +42,12 @@ import picocli.CommandLine.Option;
 @Command(name = "settle", sortOptions = false,
     description = "Pays merchants what they are owed for a closed book date, and books the bank's responses.",
     footer = {"", "The command is idempotent. You can kill it at any moment and run it again: nothing is paid twice.",
-        "Exit codes: 0 done, 1 a failure or problems that the report lists, 2 wrong usage or bad input, 4 an operator must confirm "
-            + "something, 75 no settlement report (bill) of the date is reconciled yet."})
+        "Exit codes: 0 done, 1 a failure or problems that the report lists, 2 wrong usage or bad input, 4 an operator must act, "
+            + "75 no settlement report (bill) of the date is reconciled yet."})
 public final class SettleVerb extends Verb {
+    /** Further payouts are listed once these are decided. */
+    private static final int MOST_TASKS = 100;
+
     @Option(names = "--plan", paramLabel = "FILE", defaultValue = "plan.conf", description = "Settlement plan (default: ./plan.conf).")
     private Path planFile;
 
@@ -236,6 +240,21 @@ public final class SettleVerb extends Verb {
                 tasks.put("account " + item.account() + " is not paid: " + item.reason(), command + item.options());
             }
         });
+        final LocalDate today = runs.last() == null ? null : runs.last().begin().bookDate();
+        final List<Run> overdue = runs.all().stream()
+            .filter(run -> run.state() == Run.State.SETTLED && plan.isOverdue(run.begin().bookDate(), today)).toList();
+        for (final Run run : overdue) {
+            if (runs.isUnheard(plan, run, today)) {
+                tasks.put(UnpaidItems.unheard(plan, run.bookDate()), command + " --answers FILE");
+            }
+        }
+        if (!overdue.isEmpty()) {
+            new UnpaidItems(books, plan, today, item -> {
+                if (item.needsPerson() && tasks.size() < MOST_TASKS) {
+                    tasks.put(item.task(), command + Objects.requireNonNullElse(item.options(), " --book-date " + report.date()));
+                }
+            }).listPayouts();
+        }
         return tasks;
     }
 

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
+import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.LostPayouts;
@@ -178,8 +179,7 @@ final class PayoutSteps {
             if (isOwn && runs.isUnheard(plan, run, report.today())) {
                 report.stop(NightStep.PAID_OUT, date);
                 report.add(Outcome.STOPPED, date + ": the bank has not answered its file");
-                report.task(date + ": if the bank file is still in " + plan.output() + ", send it. Otherwise ask the bank whether it has "
-                    + "arrived, and do not send it again before that", report.settleCommand(plan.file()) + " --answers FILE");
+                report.task(UnpaidItems.unheard(plan, date), report.settleCommand(plan.file()) + " --answers FILE");
             }
             if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null && (hasProblems || hasUnnamedProblems(runs))) {
                 report.stop(NightStep.SETTLED, date);

@@ -3,7 +3,6 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.engine.acts.NightStep;
 import java.io.IOException;
@@ -64,18 +63,14 @@ final class UnpaidList {
     }
 
     private void addTask(final UnpaidItems.Item item) {
-        if (item.options() != null) {
+        if (item.payout() != null) {
+            report.task(item.task(), item.options() == null ? report.command("night") : report.settleCommand(plan.file()) + item.options());
+        } else if (item.options() != null) {
             report.task("account " + item.account() + ", " + plan.money(item.amount()) + ": " + item.reason(),
                 report.settleCommand(plan.file()) + item.options());
-        } else if (item.payout() == null) {
+        } else {
             report.task("account " + item.account() + " is not paid: " + item.reason() + ". Fix that; the newest list of problems in "
                 + plan.output() + " has more", report.command("night"));
-        } else if (item.choices().isEmpty()) {
-            report.task("payout " + item.payout() + ' ' + item.reason(), report.command("night"));
-        } else {
-            report.task("payout " + item.payout() + " is " + item.state() + ": " + item.reason().replaceFirst("\\. .*", "") + ". STATE is "
-                + item.choices().stream().map(Decision::text).collect(Collectors.joining(" or ")),
-                report.settleCommand(plan.file()) + " --decide " + item.payout() + " --as STATE");
         }
     }
 }

@@ -26,7 +26,7 @@ record EarlierHolds(Books books, Schedule schedule) {
     }
 
     private boolean isCovered(final MerchantSettlement each) {
-        if (each.cause != null || each.confirmation.problem != null || each.gains.hasRetractedDate) {
+        if (each.cause != null || each.confirmation.problem != null || each.gains.hasRetractedDate()) {
             return false;
         }
         return !schedule.unclear.containsKey(each.id()) && (each.available() >= 0 || each.available() + laterRefunds(each) >= 0);

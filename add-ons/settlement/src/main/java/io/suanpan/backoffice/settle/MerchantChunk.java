@@ -4,6 +4,7 @@ import static io.suanpan.backoffice.settle.MerchantSettlement.ask;
 import static io.suanpan.backoffice.settle.MerchantSettlement.select;
 
 import io.suanpan.backoffice.settle.calculation.Cycle;
+import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.confirm.Confirmer;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Merchant;
@@ -14,10 +15,9 @@ import io.suanpan.backoffice.settle.stored.Breakdown;
 import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
-import io.suanpan.backoffice.settle.stored.Run;
-import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
+import io.suanpan.client.Balances;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
@@ -30,12 +30,12 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -92,9 +92,11 @@ final class MerchantChunk {
      */
     List<MerchantSettlement> settle(final List<Merchant> merchants, final MerchantRows recent, final int number) throws IOException {
         final List<MerchantSettlement> all = merchants.stream().map(MerchantSettlement::new).toList();
-        activate(all);
+        final List<MerchantSettlement> onTrial = mayBeOverdue(activate(all));
+        onTrial.forEach(this::onPayday);
         final List<MerchantSettlement> resumed = select(all, this::isResumed);
         postings.read(all, recent, number, mode == Mode.AGAIN);
+        select(onTrial, each -> each.proceeds.firstDue == null).forEach(each -> each.proceeds = null);
         reserves.read(select(all, each -> !each.isBooked));
         List<MerchantSettlement> left = select(all, _ -> mode != Mode.REWRITE);
         for (int tries = 1; !left.isEmpty(); tries++) {
@@ -119,37 +121,56 @@ final class MerchantChunk {
         return mode == Mode.AGAIN && each.isBooked && each.payout() > 0 && !schedule.isLost();
     }
 
-    /** Activates the merchants that this run has booked already, that have a payday, or that the run before has left unpaid. */
-    private void activate(final List<MerchantSettlement> all) {
+    /**
+     * Activates the merchants that this run has booked already, that have a payday, or that the run before has left unpaid. Returns the
+     * others that can be paid.
+     */
+    private List<MerchantSettlement> activate(final List<MerchantSettlement> all) {
         if (mode != Mode.FIRST && schedule.untilNs != Long.MAX_VALUE) {
             readRecords(all.stream().filter(each -> each.cause == null).toList());
         }
         final List<MerchantSettlement> open = all.stream().filter(each -> mode != Mode.REWRITE && each.cause == null && !each.isBooked)
             .toList();
         open.stream().filter(each -> schedule.cutoff(each.merchant.terms()) != null).forEach(this::onPayday);
-        final LocalDate previous = schedule.dateBefore(schedule.date);
-        activateIf(open, SettlementStep.ARREARS, previous, result -> result != Reason.NOT_FOUND); // of any plan
-        if (schedule.withUnpaidMerchants() != null) { // release 0.3 has left only the declined payout
-            activateIf(open, SettlementStep.PAYOUT, previous, Reason.DECLINED::equals);
-        }
-        for (Run run = schedule.runs.before(schedule.date); run != null
-            && schedule.runs.attribute(run, RunAttribute.UNNAMED) > 0; run = schedule.runs.before(run.bookDate())) {
-            final LocalDate date = run.bookDate();
-            activateIf(open.stream().filter(each -> schedule.hasPayday(each.merchant.terms(), date)).toList(), SettlementStep.PAYOUT, date,
-                Reason.NOT_FOUND::equals);
-            activateIf(open, SettlementStep.ARREARS, schedule.dateBefore(date), result -> result != Reason.NOT_FOUND);
-        }
+        ask(withoutPayday(open), each -> SettlementStep.ARREARS.id(schedule.dateBefore(), each.id()), books::records, (each, note) -> {
+            if (note.result() != Reason.NOT_FOUND) { // of any plan, because the merchant can have moved
+                onPayday(each);
+            }
+        });
+        return withoutPayday(open);
     }
 
-    /** Gives a payday to those of some merchants whose record of a date shows that they were left out. */
-    private void activateIf(final List<MerchantSettlement> some, final SettlementStep step, final LocalDate date,
-        final Predicate<Reason> isLeftOut) {
-        ask(some.stream().filter(each -> each.proceeds == null && each.merchant.terms().cycle().kind() != Cycle.Kind.PAUSED).toList(),
-            each -> step.id(date, each.id()), books::records, (each, record) -> {
-                if (isLeftOut.test(record.result())) {
-                    onPayday(each);
-                }
-            });
+    private static List<MerchantSettlement> withoutPayday(final List<MerchantSettlement> some) {
+        return some.stream().filter(each -> each.proceeds == null && each.merchant.terms().cycle().kind() != Cycle.Kind.PAUSED).toList();
+    }
+
+    /**
+     * Those of some merchants that had money on their last payday, and have no record since. The list, the calendar or the runs may have
+     * been others then.
+     */
+    private List<MerchantSettlement> mayBeOverdue(final List<MerchantSettlement> some) {
+        final Set<MerchantSettlement> left = new LinkedHashSet<>(some);
+        for (final Terms terms : plan.terms()) {
+            for (final LocalDate date : schedule.sincePayday(terms)) {
+                ask(left.stream().filter(each -> each.merchant.terms().equals(terms)).toList(),
+                    each -> SettlementStep.PAYOUT.id(date, each.id()), books::records, (each, record) -> {
+                        if (record.result() == Reason.OK) {
+                            left.remove(each);
+                        }
+                    });
+            }
+        }
+        ask(List.copyOf(left), MerchantSettlement::id, books::accounts, (each, account) -> {
+            if (account == null || Books.free(account) <= 0 || wasEmpty(each)) {
+                left.remove(each);
+            }
+        });
+        return List.copyOf(left);
+    }
+
+    private boolean wasEmpty(final MerchantSettlement each) {
+        final Balances then = books.closing(each.id(), each.merchant.terms().cycle().cutoff(schedule.date, plan.calendar()));
+        return then != null && then.creditsPosted() - then.debitsPosted() <= then.debitsPending();
     }
 
     private void onPayday(final MerchantSettlement each) {

@@ -53,7 +53,7 @@ final class Schedule {
         previousNs = previous == null ? 0 : previous.begunNs();
         for (final Terms terms : plan.terms()) {
             final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
-            final LocalDate before = terms.cycle().cutoff(dateBefore(date), plan.calendar());
+            final LocalDate before = terms.cycle().cutoff(dateBefore(), plan.calendar());
             if (cutoff.isAfter(before)) {
                 cutoffs.put(terms.name(), cutoff);
                 settledNs.put(terms.name(), dueNs(before));
@@ -84,20 +84,17 @@ final class Schedule {
         return !date.isAfter(runs.sentBeforeRestore());
     }
 
-    /** Date of the run before a date, or else the day before. */
-    LocalDate dateBefore(final LocalDate later) {
-        return runs.before(later) == null ? later.minusDays(1) : runs.before(later).bookDate();
+    /** Date of the run before, or else the day before. */
+    LocalDate dateBefore() {
+        return runs.before(date) == null ? date.minusDays(1) : runs.before(date).bookDate();
     }
 
-    /** Returns true if some terms have had a payday between the run of a date and the one before. */
-    boolean hasPayday(final Terms terms, final LocalDate settled) {
-        return terms.cycle().cutoff(settled, plan.calendar()).isAfter(terms.cycle().cutoff(dateBefore(settled), plan.calendar()));
-    }
-
-    /** The run before, if it has left merchants unpaid; otherwise null. */
-    Run withUnpaidMerchants() {
-        final Run previous = runs.before(date);
-        return previous != null && runs.hasUnpaidMerchants(previous) ? previous : null;
+    /** Dates of the earlier runs at which all was due that is due now, oldest first. */
+    List<LocalDate> sincePayday(final Terms terms) {
+        final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
+        return runs.all().stream().map(Run::bookDate)
+            .filter(each -> each.isBefore(date) && !each.isBefore(cutoff) && terms.cycle().cutoff(each, plan.calendar()).equals(cutoff))
+            .toList();
     }
 
     /** Time before which all postings of these merchants were due in earlier runs; 0 = none is known. */

@@ -2,7 +2,6 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.calculation.Line;
-import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.text.JsonBytes;
@@ -19,7 +18,7 @@ import java.util.Map;
  * @param run   null = the figures are those of the pass
  * @param pass  null = this call has read no merchant
  * @param files files that this call has put into the output directory
- * @param task  task of an operator if the carry-over of a merchant has failed; null = there is none
+ * @param task  task of an operator, such as a carry-over that has failed; null = there is none
  */
 public record SettleReport(
     Outcome outcome, SettlementPlan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files, String task) {
@@ -50,8 +49,8 @@ public record SettleReport(
         return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
     }
 
-    SettleReport withTask(final Map<Long, String> problems) {
-        return new SettleReport(outcome, plan, date, run, pass, files, Confirmations.task(problems));
+    SettleReport withTask(final String text) {
+        return new SettleReport(outcome, plan, date, run, pass, files, text);
     }
 
     /** Returns true if the date cannot be settled yet. */

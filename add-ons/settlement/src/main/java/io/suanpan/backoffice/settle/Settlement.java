@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -101,8 +100,8 @@ public final class Settlement {
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
             final Run before = runs.before(date);
-            final Map<Long, String> unconfirmable = confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
-                before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate()));
+            final String unconfirmable = Confirmations.task(confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
+                before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate())));
             if (runs.of(date) == null && waitsForBills(runs, date, merchants)) {
                 return new SettleReport(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, null, late).withTask(unconfirmable);
             }
@@ -127,12 +126,18 @@ public final class Settlement {
     }
 
     /** An earlier release can have settled all dates. Until its merchants have the flag, a withdrawal can take what it has withheld. */
-    private Map<Long, String> carryOverAfter(final Runs runs) throws IOException {
+    private String carryOverAfter(final Runs runs) throws IOException {
         if (runs.last().state() == Run.State.BEGUN || runs.awaitsComparison()) {
-            return Map.of();
+            return null;
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
-            return confirmations(runs.settled().plusDays(1)).carryOver(plan, merchants, days, plan.firstUnsettled(runs.settled()));
+            final String task = Confirmations
+                .task(confirmations(runs.settled().plusDays(1)).carryOver(plan, merchants, days, plan.firstUnsettled(runs.settled())));
+            final boolean isOfOther = runs.last().firstPlan() != merchants.fingerprint()
+                && outbox.newestDate(books.identity()).compareTo(runs.settled().toString()) < 0;
+            return task != null || !isOfOther ? task : "control-account " + plan.controlAccount() + " has settled " + runs.settled()
+                + " with another list or plan, and " + plan.output() + " has no file of it. If these are two plans, give this one a "
+                + "control-account of its own: its merchants are not paid";
         }
     }
 
@@ -419,9 +424,6 @@ public final class Settlement {
         }
         if (pass.unexplained > 0) {
             runs.with(plan, runs.of(date), RunAttribute.UNEXPLAINED, pass.unexplained);
-        }
-        if (pass.unnamed > 0) {
-            runs.with(plan, runs.of(date), RunAttribute.UNNAMED, pass.unnamed);
         }
         final Runs ended = runs.end(plan, runs.of(date), pass.totals, pass.bankFile, pass.problems.count(), nonce);
         final List<Path> files = outbox.publish(ended);

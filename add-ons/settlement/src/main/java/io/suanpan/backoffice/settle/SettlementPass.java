@@ -49,8 +49,6 @@ final class SettlementPass {
     long bankFile;
     /** Number of merchants whose control totals have failed. */
     long unexplained;
-    /** Number of rows that name no account. */
-    long unnamed;
 
     private final Books books;
     private final DayPostings days;
@@ -165,7 +163,6 @@ final class SettlementPass {
             onWaiting(schedule.date); // a problem would last until the next run, also after the operator has confirmed it
         } else if (settlement.cause != null) {
             unexplained += settlement.proceeds != null && settlement.proceeds.isUnexplained ? 1 : 0;
-            unnamed += settlement.id() == 0 ? 1 : 0;
             problems.add(settlement.id() == 0 ? "a row" : "account " + settlement.id(), settlement.problem);
         } else if (settlement.reserveBalance() > 0 && !runs.areWhole() && schedule.reserveDueNs(settlement.merchant.terms()) == 0) {
             problems.add("account " + settlement.id(), "its reserve cannot be released, because the node forgets settlements"

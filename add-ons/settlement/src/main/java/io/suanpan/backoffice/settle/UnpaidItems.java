@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Amounts that a plan owes and has not paid, read from the ledger: payouts in transit, and merchants that were skipped. For one use. */
@@ -45,7 +46,14 @@ public final class UnpaidItems {
      * @param options options of {@code suanpan settle} that end it; null = there are none
      */
     public record Item(long account, PayoutNumber payout, long amount, LocalDate since, String state, String reason, boolean needsPerson,
-        List<Decision> choices, String options) {}
+        List<Decision> choices, String options) {
+
+        /** Task of an operator for a payout. Its command is that of the {@link #options}, or else the next run. */
+        public String task() {
+            return "payout " + payout + (choices.isEmpty() ? ' ' + reason : " is " + state + ": " + reason.replaceFirst("\\. .*", "")
+                + ". STATE is " + choices.stream().map(Decision::text).collect(Collectors.joining(" or ")));
+        }
+    }
 
     /**
      * Prepares the list.
@@ -66,6 +74,21 @@ public final class UnpaidItems {
      * @param isListed true for an account that any plan has in its list
      */
     public void list(final LongPredicate isListed) throws IOException {
+        listPayouts();
+        new HeldBackMerchants(books, plan, runs, isListed).list(cause -> cause != UnpaidReason.WAITING, listener);
+        if (plan.terms().stream().anyMatch(UnpaidItems::isPaused)) {
+            MerchantList.forEach(plan, this::listPaused);
+        }
+    }
+
+    /** Task of an operator for a file that the bank has not answered in time. */
+    public static String unheard(final SettlementPlan plan, final LocalDate date) {
+        return date + ": if the bank file is still in " + plan.output() + ", send it. Otherwise ask the bank whether it has arrived, and "
+            + "do not send it again before that";
+    }
+
+    /** The same as {@link #list}, for the payouts alone. */
+    public void listPayouts() throws IOException {
         final PayoutBook book = new PayoutBook(books, plan);
         for (final Run run : runs.all()) {
             final boolean isWatched = runs.isWatched(run, RunAttribute.CLOSED);
@@ -90,10 +113,6 @@ public final class UnpaidItems {
                 }
             }
         }
-        new HeldBackMerchants(books, plan, runs, isListed).list(cause -> cause != UnpaidReason.WAITING, listener);
-        if (plan.terms().stream().anyMatch(UnpaidItems::isPaused)) {
-            MerchantList.forEach(plan, this::listPaused);
-        }
     }
 
     private void onPayout(final Run run, final Payout payout, final boolean isUnheard) throws IOException {
@@ -111,7 +130,8 @@ public final class UnpaidItems {
         if (problem != null || isOpen || (state.freesMoney() && !isSettledAgain(payout))) {
             needsReview = true;
             listener.take(new Item(payout.number.account(), payout.number, payout.hold.amount() - payout.fee(), run.bookDate(),
-                state.text(), problem == null ? state.meaning : problem, problem != null, choices, null));
+                state.text(), problem == null ? state.meaning : problem, problem != null, choices,
+                choices.isEmpty() ? null : " --decide " + payout.number + " --as STATE"));
         }
     }
 

@@ -5,6 +5,8 @@ import static io.suanpan.backoffice.night.Shop.MARKET;
 import static io.suanpan.backoffice.night.Shop.MERCHANT;
 import static io.suanpan.backoffice.night.Shop.WALLET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.client.Account;
@@ -12,11 +14,13 @@ import io.suanpan.client.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money that has missed its payday is paid with the first date after its cause has ended, and needs nobody from then on. */
@@ -41,20 +45,41 @@ class ArrearsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void shouldPayAMerchantWhoseAccountWasMistypedOnItsPayday(final int dates) throws IOException {
-        shop.terms(WEEKLY + "missing-bill = pay");
+    @CsvSource(delimiter = '|', textBlock = """
+        mistyped account | 12OO1,Market,2,late, |                                  | 1
+        for three dates  | 12OO1,Market,2,late, |                                  | 3
+        missing row      | ''                   |                                  | 2
+        wrong holiday    | 12001,Market,2,late, | calendar.holidays = [2020-01-07] | 1
+        first run later  |                      |                                  | 2
+        """)
+    void shouldPayWhatItsPaydayHasLeftOut(final String cause, final String row, final String setting, final int dates) throws IOException {
+        shop.terms(WEEKLY + "missing-bill = pay\n" + Objects.toString(setting, ""));
         shop.move(WALLET, MARKET, 600, 1);
-        shop.merchants("12OO1,Market,2,late,");
         for (int day = 0; day < dates; day++) {
             shop.cut();
-            assertEquals(1, shop.settlement().run(Shop.day(day)).problems());
+            if (row != null) {
+                shop.merchants(row);
+                assertEquals(0, shop.settlement().run(Shop.day(day)).total());
+            }
         }
+        shop.terms(WEEKLY + "missing-bill = pay");
         shop.merchants(ROW);
-        shop.move(WALLET, MARKET, 70, 1);
-        shop.cut();
-        shop.settlement().run(Shop.day(dates));
-        assertEquals(Map.of(MARKET, 600L), shop.bankFile(dates));
+        for (int day = dates; day <= dates + 1; day++) {
+            shop.move(WALLET, MARKET, 70, 1);
+            shop.cut();
+            shop.settlement().run(Shop.day(day));
+            assertEquals(day == dates ? Map.of(MARKET, 600L) : Map.of(), shop.bankFile(day), cause);
+        }
+    }
+
+    @Test
+    void shouldNameAPlanThatHasTheControlAccountOfAnother() throws IOException {
+        shop.end();
+        shop.night();
+        shop.terms(WEEKLY + "output = second");
+        assertNull(shop.settlement().run(Shop.day(0)).task(), "the same plan on another machine");
+        shop.merchants();
+        assertTrue(shop.settlement().run(Shop.day(0)).task().contains("a control-account of its own"));
     }
 
     @ParameterizedTest

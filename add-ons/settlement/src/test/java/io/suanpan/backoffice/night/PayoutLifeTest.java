@@ -232,6 +232,7 @@ class PayoutLifeTest {
 
         shop.send(Command.unfreeze(12_001, Command.Side.DEBIT));
         shop.merchants("12001,New,002,default,");
+        Files.delete(shop.home.resolve("out/payouts-" + Shop.day(0) + ".csv"));
         shop.decide(Shop.payout(0), Decision.REJECTED);
         final NightReport report = shop.night();
         assertEquals(NightReport.Outcome.DONE, report.outcome(), report::json);

@@ -64,12 +64,11 @@ public record Outbox(SettlementPlan plan) {
     /** Notes which bank files were taken away, and renames those that have come back. Returns their new names. */
     public List<Path> setAsideReturned(final Runs runs) throws IOException {
         final String newest = newestDate(runs.identity());
-        final List<Path> files = list(plan.output()).stream().filter(Outbox::isBankFile).toList();
+        final List<Path> files = list(plan.output());
         final List<Run> taken = new ArrayList<>();
         final List<Path> returned = new ArrayList<>();
         for (final Run run : runs.all()) {
-            final List<Path> own = files.stream()
-                .filter(file -> file.getFileName().toString().matches(PAYOUTS + run.bookDate() + "\\.(csv|xml|xlsx|txt)")).toList();
+            final List<Path> own = bankFiles(files, run);
             if (runs.attribute(run, RunAttribute.TAKEN) > 0) {
                 for (final Path file : own) {
                     returned.add(file.resolveSibling(RETURNED + file.getFileName() + ".do-not-send"));
@@ -81,6 +80,16 @@ public record Outbox(SettlementPlan plan) {
         }
         runs.markTaken(plan, taken, true);
         return returned;
+    }
+
+    /** Bank file of a run that is still here; null = there is none. */
+    Path bankFile(final Run run) throws IOException {
+        return bankFiles(list(plan.output()), run).stream().findFirst().orElse(null);
+    }
+
+    private static List<Path> bankFiles(final List<Path> files, final Run run) {
+        return files.stream().filter(Outbox::isBankFile)
+            .filter(file -> file.getFileName().toString().matches(PAYOUTS + run.bookDate() + "\\.(csv|xml|xlsx|txt)")).toList();
     }
 
     /** Bank files that have come back, and that nobody has deleted. */

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.settle.confirm;
 
 import io.suanpan.backoffice.settle.calculation.Claim;
+import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.backoffice.settle.stored.Stops;
@@ -202,6 +203,13 @@ public final class Confirmation {
             if (claim.amount() > covered) {
                 waiting.add(claim.withAmount(claim.amount() - covered));
             }
+        }
+        final Gains.Key doubted = gains.start == null ? null : gains.retracted;
+        final long unpaid = withheld + Books.free(account) - account.unconfirmed();
+        if (doubted != null && unpaid > target && sources.awaits(doubted.source(), doubted.date(), closed)) {
+            waiting.add(Claim.ofDates(account.id(), unpaid - target, Claim.Cause.BILL_AWAITED, doubted.source(), doubted.date(),
+                doubted.date()));
+            target = unpaid;
         }
         // The node can have forgotten the claims. Only a payday releases money, because it also keeps the reserve.
         if (sources.version() < last.version() || gains.cutoff.equals(LocalDate.MIN)) {

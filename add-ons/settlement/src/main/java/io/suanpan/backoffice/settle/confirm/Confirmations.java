@@ -140,8 +140,8 @@ public final class Confirmations {
     }
 
     /**
-     * Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once. While
-     * a list hides accounts, nobody knows which those are: none is confirmed, and those with claims are stopped.
+     * Withholds the claims on all flagged accounts. Confirms the money of those that no list has ever had, which is due at
+     * once. While a list hides accounts, none is confirmed, and those with claims are stopped.
      *
      * @return the problem of each account for which that has failed. The others are done
      */
@@ -167,10 +167,13 @@ public final class Confirmations {
             } catch (final BadInputException e) {
                 hiding.add(e.getMessage());
             }
-            visit(Confirmer.Rules.of(plan, sources, rules.closed()), claimed, plan.start(), days, rules.closed(), problems);
+            visit(Confirmer.Rules.of(plan, sources, rules.closed()), claimed, plan.start(), LocalDate.MIN, days, rules.closed(), problems);
         }
         if (hiding.isEmpty()) {
-            noteUnreconciled(0, visit(rules, others, null, days, rules.closed(), problems));
+            final Set<Long> merchants = marked(List.copyOf(others));
+            others.removeAll(merchants);
+            visit(rules, merchants, null, LocalDate.MIN, days, rules.closed(), problems);
+            noteUnreconciled(0, visit(rules, others, null, rules.closed(), days, rules.closed(), problems));
             return problems;
         }
         final String problem = "it can belong to a list that is not valid: " + hiding.getFirst();
@@ -207,21 +210,23 @@ public final class Confirmations {
                 .accounts(rows.stream().filter(row -> row.account() != 0).mapToLong(Merchant::account).toArray())
                 .stream().filter(account -> account != null && account.ledger() == ledger && plan.kinds().isMerchant(account.code()))
                 .toList();
-            final List<Account> lacking = listed.stream().filter(account -> !account.has(Flag.NEEDS_CONFIRMATION)).toList();
+            final Set<Long> marked = marked(listed.stream().filter(account -> account.unconfirmed() > 0).map(Account::id).toList());
+            final List<Account> lacking = listed.stream()
+                .filter(account -> !isFlagged(account) || (account.unconfirmed() > 0 && !marked.contains(account.id()))).toList();
             final Iterator<Account> next = lacking.iterator();
             for (final Outcome outcome : books.send(lacking.stream().map(Checkpoint::flag).toList())) {
                 final Account account = next.next();
                 if (outcome.reason() == Reason.OUT_OF_BOUNDS) { // any other reason concerns one merchant
                     throw Books.declined("the flag needs_confirmation", outcome);
                 }
-                if (outcome.status() != Outcome.Status.SUCCEEDED && Books.balance(account) > 0) {
+                if (outcome.status() != Outcome.Status.SUCCEEDED && !isFlagged(account) && Books.balance(account) > 0) {
                     problems.put(account.id(), "its flag needs_confirmation was declined as " + outcome.text() + UNSTOPPED);
                 }
             }
             final Stream<Account> stopped = Stops.once(books, listed.stream().filter(account -> account.unconfirmed() > 0).toList());
             Stream.of(lacking.stream(), interrupted(listed), stopped).flatMap(some -> some).forEach(account -> flagged.add(account.id()));
         });
-        visit(rules, flagged, plan.start(), days, since, problems);
+        visit(rules, flagged, plan.start(), LocalDate.MIN, days, since, problems);
         return problems;
     }
 
@@ -237,7 +242,8 @@ public final class Confirmations {
         sources = null;
         return sources().claims().stream().filter(claim -> claim.cause().isOfSource())
             .filter(claim -> claim.account() == 0 || plans.stream().anyMatch(plan -> plan.controlAccount() == claim.account()))
-            .filter(claim -> plans.stream().noneMatch(plan -> plan.controlAccount() == claim.account() && needsNoBills(plan, claim.source())))
+            .filter(
+                claim -> plans.stream().noneMatch(plan -> plan.controlAccount() == claim.account() && needsNoBills(plan, claim.source())))
             .filter(claim -> Stream.of(claim.since(), claim.changed())
                 .anyMatch(date -> !sources.covers(claim.source(), date) && !sources.awaits(claim.source(), date, today.minusDays(1))))
             .map(claim -> new Unreconciled(claim.source(), claim.amount(), claim.since(), claim.changed(), claim.account())).toList();
@@ -255,6 +261,12 @@ public final class Confirmations {
             .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) && Books.balance(account) > account.unconfirmed()).toList();
         final List<Transfer> chains = books.records(some.stream().map(account -> Checkpoint.firstId(account.id(), 0)).toList());
         return IntStream.range(0, some.size()).filter(i -> chains.get(i).result() == Reason.NOT_FOUND).mapToObj(some::get);
+    }
+
+    /** Those of some accounts that a list has had, and that have therefore got the command of the flag. */
+    private Set<Long> marked(final List<Long> ids) {
+        final Iterator<Transfer> marks = books.records(ids.stream().map(Checkpoint::flagId).toList()).iterator();
+        return ids.stream().filter(_ -> marks.next().result() != Reason.NOT_FOUND).collect(Collectors.toSet());
     }
 
     private boolean needsNoBills(final SettlementPlan plan, final long source) {
@@ -296,11 +308,11 @@ public final class Confirmations {
      * Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles. If that fails for an account, it
      * {@linkplain Stops stops} the account.
      *
-     * @param start the {@code start} of their plan, whose paydays alone make money available; null = they have no plan
+     * @param start  the {@code start} of their plan; null = they have no plan
+     * @param cutoff last date that is due. None is for a merchant, whose paydays alone make money available
      */
-    private Collection<Claim> visit(final Confirmer.Rules rules, final LongHashSet some, final LocalDate start, final DayPostings days,
-        final LocalDate since, final Map<Long, String> problems) throws IOException {
-        final LocalDate cutoff = start == null ? rules.closed() : LocalDate.MIN;
+    private Collection<Claim> visit(final Confirmer.Rules rules, final Set<Long> some, final LocalDate start, final LocalDate cutoff,
+        final DayPostings days, final LocalDate since, final Map<Long, String> problems) throws IOException {
         final Map<Long, Claim> unreconciled = new TreeMap<>();
         if (some.isEmpty()) {
             return List.of();

@@ -52,8 +52,8 @@ public final class Gains {
     /** Gains that are not due, and the part of them that has gone back, out of money that was available. */
     Map<Key, Long> notDue = new HashMap<>();
     Map<Key, Long> givenBack = new HashMap<>();
-    /** True if a recent chain has confirmed a date whose bill is now in doubt. */
-    public boolean hasRetractedDate;
+    /** A sum that a chain has confirmed, and whose bill is now in doubt; null = none was read. */
+    Key retracted;
     /** Newest row of a chain; null = there is none. */
     StatementRow chainRow;
     /** Null = the node has no row. */
@@ -107,6 +107,11 @@ public final class Gains {
     /** Begins to read the same account anew, from its statement. */
     public Gains again() {
         return new Gains(account, cutoff, start, sources, kinds, isSale);
+    }
+
+    /** Returns true if a chain has confirmed a date whose bill is now in doubt, and that money may still be there. */
+    public boolean hasRetractedDate() {
+        return retracted != null;
     }
 
     boolean isDone() {
@@ -163,7 +168,7 @@ public final class Gains {
         if (problem != null || (mayBeStale && chainRow == null)) {
             return again();
         }
-        if (newest != null && (recent.sinceNs(account) == 0 || (chainRow != null && !firstOpen.isBefore(recent.since(account))))) {
+        if (newest != null && (recent.sinceNs(account) == 0 || (chainRow != null && !firstNeeded().isBefore(recent.since(account))))) {
             end(0);
         }
         return this;
@@ -210,10 +215,18 @@ public final class Gains {
 
     private boolean isReached(final StatementRow row) {
         if (chainRow != null) {
-            return date.isBefore(firstOpen);
+            return date.isBefore(firstNeeded());
         }
         return isBeforeFlag && !isUnsettled(row) && (start == null || !kinds.hasBills()
             || sources.channels().allMatch(range -> date.isBefore(range.next())));
+    }
+
+    /** Money that was confirmed and not paid can be that of a bill which is now in doubt. */
+    private LocalDate firstNeeded() {
+        final boolean isAtRisk = retracted == null && start != null && sources.firstRetracted().isBefore(firstOpen)
+            && newest.creditsPosted() - newest.debitsPosted() - newest.debitsPending()
+                > newest.unconfirmed() - Checkpoint.of(chainRow).withheld();
+        return isAtRisk ? sources.firstRetracted() : firstOpen;
     }
 
     private boolean isUnsettled(final StatementRow row) {
@@ -243,7 +256,9 @@ public final class Gains {
         }
         if (Checkpoint.dateOf(row) != null) {
             add(open, new Key(Checkpoint.dateOf(row), row.debitAccountId()), row.unconfirmedChange());
-            hasRetractedDate |= row.unconfirmedChange() < 0 && sources.hasRetracted(row.debitAccountId(), Checkpoint.dateOf(row));
+            if (row.unconfirmedChange() < 0 && sources.hasRetracted(row.debitAccountId(), Checkpoint.dateOf(row))) {
+                retracted = new Key(Checkpoint.dateOf(row), row.debitAccountId());
+            }
         }
     }
 

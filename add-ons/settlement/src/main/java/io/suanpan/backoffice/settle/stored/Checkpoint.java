@@ -54,7 +54,12 @@ public record Checkpoint(int number, long withheld, LocalDate firstOpen, long ve
 
     /** Command that gives an account the flag {@code needs_confirmation}. */
     public static Command flag(final Account account) {
-        return change(account, NoteAccount.account(account.ledger()), 0).id(id(FLAG, 0, 0, account.id()));
+        return change(account, NoteAccount.account(account.ledger()), 0).id(flagId(account.id()));
+    }
+
+    /** Id of that command. */
+    public static UUID flagId(final long account) {
+        return id(FLAG, 0, 0, account);
     }
 
     /** Returns true if a row is that command's. */

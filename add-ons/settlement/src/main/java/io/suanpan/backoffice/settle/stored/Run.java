@@ -77,6 +77,11 @@ public record Run(Transfer begin, Transfer turn, long paidOutNs) {
         return (turn == null ? begin : turn).userData64();
     }
 
+    /** Fingerprint of the plan with which it has begun. */
+    public long firstPlan() {
+        return begin.userData64();
+    }
+
     /** Fingerprint of the bank file of a settled run. */
     public long bankFile() {
         return turn.userData128().getMostSignificantBits();

@@ -36,9 +36,7 @@ public enum RunAttribute {
     /** Money that is due waits. The number is the first epoch day whose postings the next run needs for it. */
     WAITING,
     /** The payouts of the dates that a restore has lost agree with the bank's files. */
-    COMPARED,
-    /** Number of rows of the list that name no account, so that no note can say whose payday has passed. */
-    UNNAMED;
+    COMPARED;
 
     private static final RunAttribute[] ALL = values();
 

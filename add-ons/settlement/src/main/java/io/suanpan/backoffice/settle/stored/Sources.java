@@ -38,6 +38,8 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
     private static final int NOTES_A_CLAIM = 3;
     private static final int DATE_BITS = 24;
     private static final int MOST_TRIES = 16;
+    /** First date of a channel that an earlier release has reconciled, until an end-of-day run names it. */
+    private static final LocalDate UNKNOWN_FIRST = LocalDate.EPOCH.plusDays(1);
 
     /**
      * Dates on which the money of a source is confirmed, less the claims.
@@ -53,6 +55,11 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
 
         public boolean isOfChannel() {
             return reported.isAfter(LocalDate.EPOCH);
+        }
+
+        private Range beginningAs(final Range other) {
+            return source != other.source || !first.equals(UNKNOWN_FIRST) || !other.isOfChannel() ? this
+                : new Range(source, Collections.min(List.of(other.first, next)), next, reported, reached);
         }
 
         private boolean touches(final Range other) {
@@ -127,6 +134,12 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
             && channels().anyMatch(range -> range.source == source && !date.isBefore(range.next) && date.isBefore(range.reached));
     }
 
+    /** First date that a channel had reconciled, and whose bill is now in doubt; the last of all dates = there is none. */
+    public LocalDate firstRetracted() {
+        return channels().filter(range -> range.next.isBefore(range.reached)).map(Range::next).min(LocalDate::compareTo)
+            .orElse(LocalDate.MAX);
+    }
+
     /** Ranges of the sources that an end-of-day run has had. */
     public Stream<Range> channels() {
         return ranges.stream().filter(Range::isOfChannel);
@@ -147,8 +160,9 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
 
     /** The same with more dates. */
     public Sources with(final Range added) {
-        final Range joined = ranges.stream().filter(added::touches).reduce(added, Range::join);
-        return new Sources(version, Stream.concat(ranges.stream().filter(range -> !added.touches(range)), Stream.of(joined))
+        final List<Range> known = ranges.stream().map(range -> range.beginningAs(added)).toList();
+        final Range joined = known.stream().filter(added::touches).reduce(added, Range::join);
+        return new Sources(version, Stream.concat(known.stream().filter(range -> !added.touches(range)), Stream.of(joined))
             .sorted(Comparator.comparingLong(Range::source).thenComparing(Range::first)).toList(), claims, adopted);
     }
 
@@ -172,7 +186,7 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
         final Set<List<Object>> known = claims.stream().map(Sources::key).collect(Collectors.toSet());
         Sources next = with(claim -> false, old.claims.stream().filter(claim -> !known.contains(key(claim))).toList());
         for (final long channel : old.next.keySet().stream().filter(own::contains).toList()) {
-            next = next.with(new Range(channel, LocalDate.EPOCH, old.next.get(channel), runs.withholding().bookDate()));
+            next = next.with(new Range(channel, UNKNOWN_FIRST, old.next.get(channel), runs.withholding().bookDate()));
         }
         return new Sources(version, next.ranges, next.claims, Stream.concat(adopted.stream(), Stream.of(plan.controlAccount())).toList());
     }
