@@ -171,9 +171,9 @@ class EntranceTest {
         assertHeard(expected.toArray(String[]::new));
     }
 
-    /** A member's ledger searches the history itself, so the record must be in the cache before the batch is in the log. */
+    /** A leader's ledger searches the history itself, so the record must be in the cache before the batch is in the log. */
     @Test
-    void shouldReadAnOldOrderBeforeAMemberSendsItsRetry() {
+    void shouldReadAnOldOrderBeforeALeaderSendsItsRetry() {
         final Command order = OrderCall.pay("1001", 1, 2, 5).scope("shop").build();
         engine.execute(order);
         LongStream.rangeClosed(101, 200).forEach(id -> engine.execute(pay(id)));
@@ -192,6 +192,21 @@ class EntranceTest {
         disk.countDown();
 
         assertHeard("in the log", "retry exists");
+    }
+
+    @Test
+    void shouldSearchNothingAtThePortOfAFollower() {
+        final Command order = OrderCall.pay("1001", 1, 2, 5).scope("shop").build();
+        engine.execute(order);
+        LongStream.rangeClosed(101, 200).forEach(id -> engine.execute(pay(id)));
+        areOrdersOld = true;
+        new Node(engine, Durability.MEMORY).host().source((CommandSource) Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {CommandSource.class},
+            (proxy, method, arguments) -> method.getName().equals("submit") ? Submission.READ_ONLY : method.getName().equals("follows")));
+
+        send(entrance, "retry", order);
+
+        assertEquals(List.of("retry READ_ONLY"), List.copyOf(heard));
     }
 
     @Test

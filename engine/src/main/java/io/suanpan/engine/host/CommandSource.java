@@ -15,6 +15,11 @@ public interface CommandSource extends Submitter {
         return false;
     }
 
+    /** Whether the host's ledger follows the one that answers, so that no answer waits for its history. */
+    default boolean follows() {
+        return false;
+    }
+
     /** Submits a batch that {@linkplain LocalReads#areReads only reads}. A source that can do so answers it without numbering it. */
     default Submission read(final CommandBatch batch, final ResultHandler handler) {
         return submit(batch, handler);

@@ -155,7 +155,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
             return Submission.READ_ONLY;
         }
         final boolean isRead = LocalReads.areReads(batch) && (!numbersReads || isReadOnly());
-        if (!order.isOwnLedger() && !reader.readAhead(batch)) {
+        if (!order.isOwnLedger() && !order.follows() && !reader.readAhead(batch)) {
             return Submission.OVERLOADED;
         }
         final ResultHandler whole = order.isOwnLedger() ? handler : reader.completing(batch, handler);

@@ -107,6 +107,11 @@ public final class MemberNode extends WatchedNode {
         }
 
         @Override
+        public boolean follows() {
+            return !leads();
+        }
+
+        @Override
         public boolean isOpen() {
             return client.status().state() != ClientState.CLOSED;
         }
