@@ -379,8 +379,11 @@ class Sender {
             if (calls[i].isDone) { // its deadline has passed
                 return;
             }
-            if (answer.result === "legs_exhausted" && i > 0) { // the calls before it have used up the room
+            if (answer.result === "legs_exhausted" && calls.length > 1) { // other calls can have used up the room
                 again.push(calls[i]);
+                if (i === 0) { // the old orders of later calls count too, so the same request would fail again
+                    this.#mostCalls = Math.floor(calls.length / 2);
+                }
             } else {
                 calls[i].answered(answer);
             }

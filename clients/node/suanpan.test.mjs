@@ -364,6 +364,14 @@ test("a call that finds no room for its legs is sent again", async context => {
     assert.deepEqual(requests.map(commands => commands.length), [3, 1]);
 });
 
+test("a request that has no room as a whole is split, down to the call that has none", async context => {
+    const {address} = await proxy(context, (response, _, commands) => response.end(JSON.stringify(commands.map(() =>
+        ({result: commands.some(command => Number(command.amount) === 7) ? "legs_exhausted" : "ok", sequence: 1})))));
+    const busy = new Client(address, {deadlineMs});
+    const outcomes = await Promise.all([1, 2, 7, 3].map(amount => busy.payOrder({number: `N${amount}`, payer: 1, payee: 2, amount})));
+    assert.deepEqual(outcomes.map(outcome => outcome.reason), ["ok", "ok", "legs_exhausted", "ok"]);
+});
+
 test("a slow name is looked up once, and delays no deadline", async context => {
     const real = dns.lookup;
     const waiting = [];

@@ -1248,8 +1248,10 @@ class _Sender:
         for call, answer in zip(calls, answers):
             if call.future.done():  # its deadline has passed
                 continue
-            if answer["result"] == "legs_exhausted" and call is not calls[0]:  # the calls before it have used up the room
+            if answer["result"] == "legs_exhausted" and len(calls) > 1:  # other calls can have used up the room
                 again[call] = None
+                if call is calls[0]:  # the old orders of later calls count too, so the same request would fail again
+                    self._most_calls = len(calls) // 2
             else:
                 call.answered(answer)
         self._waiting = {**again, **self._waiting}

@@ -345,11 +345,12 @@ class ProxyTest(unittest.TestCase):
             disable_nagle_algorithm = True
 
             def do_POST(self):
-                self.rfile.read(int(self.headers["Content-Length"]))
+                body = self.rfile.read(int(self.headers["Content-Length"]))
                 requests.append(self.path)
-                for byte in answer:
+                sent = answer(json.loads(body)) if callable(answer) else answer
+                for byte in sent:
                     self.wfile.write(bytes([byte]))
-                self.close_connection = not re.search(rb"(?i)content-length|chunked", answer)
+                self.close_connection = not re.search(rb"(?i)content-length|chunked", sent)
 
         requests = []
         server = ThreadingHTTPServer(("127.0.0.1", 0), Proxy)
@@ -370,6 +371,15 @@ class ProxyTest(unittest.TestCase):
             self.assertIs(pay(client).status, Status.SUCCEEDED, answer)
             self.assertEqual(len(requests), 1, answer)
             self.assertIs(pay(client).status, Status.SUCCEEDED, answer)
+
+    def test_request_without_room_is_split_down_to_the_call_that_has_none(self):
+        def answer(commands):
+            result = "legs_exhausted" if any(int(command["amount"]) == 50 for command in commands) else "ok"
+            return b"HTTP/1.0 200 OK\n\n" + json.dumps([{"result": result, "sequence": 1}] * len(commands)).encode()
+
+        client = Client(self.proxy(answer)[0], deadline_s=PATIENT_S)
+        calls = [client.submit("pay_order", number=str(amount), payer=1, payee=2, amount=amount) for amount in range(1, 51)]
+        self.assertEqual([call.result().reason for call in calls], ["ok"] * 49 + ["legs_exhausted"])
 
     def test_answer_of_a_proxy_proves_nothing(self):
         for status, body in ((503, b"upstream reset"), (503, b"{}"), (400, b"[]"), (200, b"[]")):
