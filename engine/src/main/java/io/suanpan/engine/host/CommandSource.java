@@ -15,7 +15,7 @@ public interface CommandSource extends Submitter {
         return false;
     }
 
-    /** Whether the host's ledger follows the one that answers, so that no answer waits for its history. */
+    /** Returns true on a follower of a cluster. The leader answers its batches, so it need not search their old records first. */
     default boolean follows() {
         return false;
     }

@@ -145,8 +145,8 @@ final class MerchantChunk {
     }
 
     /**
-     * Those of some merchants that had money on their last payday, and have no record since. The list, the calendar or the runs may have
-     * been others then.
+     * Those of some merchants that had money on their last payday, and have no record since. A missing row, a changed holiday or a skipped
+     * run can cause that.
      */
     private List<MerchantSettlement> mayBeOverdue(final List<MerchantSettlement> some) {
         final Set<MerchantSettlement> left = new LinkedHashSet<>(some);

@@ -89,7 +89,7 @@ final class Schedule {
         return runs.before(date) == null ? date.minusDays(1) : runs.before(date).bookDate();
     }
 
-    /** Dates of the earlier runs at which all was due that is due now, oldest first. */
+    /** Dates of the runs since the last payday of some terms, without this run, oldest first. */
     List<LocalDate> sincePayday(final Terms terms) {
         final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
         return runs.all().stream().map(Run::bookDate)

@@ -64,7 +64,7 @@ public record Outbox(SettlementPlan plan) {
     /** Notes which bank files were taken away, and renames those that have come back. Returns their new names. */
     public List<Path> setAsideReturned(final Runs runs) throws IOException {
         final String newest = newestDate(runs.identity());
-        final List<Path> files = list(plan.output());
+        final List<Path> files = list(plan.output()).stream().filter(Outbox::isBankFile).toList();
         final List<Run> taken = new ArrayList<>();
         final List<Path> returned = new ArrayList<>();
         for (final Run run : runs.all()) {
@@ -88,7 +88,7 @@ public record Outbox(SettlementPlan plan) {
     }
 
     private static List<Path> bankFiles(final List<Path> files, final Run run) {
-        return files.stream().filter(Outbox::isBankFile)
+        return files.stream()
             .filter(file -> file.getFileName().toString().matches(PAYOUTS + run.bookDate() + "\\.(csv|xml|xlsx|txt)")).toList();
     }
 
