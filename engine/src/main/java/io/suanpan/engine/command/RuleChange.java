@@ -175,7 +175,9 @@ public enum RuleChange {
     /** Payments and steps can have a number of their channel, and each such number is booked once. */
     CHANNEL_NUMBERS(8, Operation.FIND_ORDER),
     /** A column of the history's rows can store its usual value once. No result changes. */
-    SPARSE_COLUMNS(8);
+    SPARSE_COLUMNS(8),
+    /** A call recalls the postings of a refund by its whole number, so refunds with a common beginning do not use up its legs. */
+    REFUND_RECALLED_BY_WHOLE_NUMBER(8);
 
     private final int since;
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so

@@ -8,9 +8,12 @@ import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FeeBand;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultDetails;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.BookSizes;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.stream.OrderStream;
@@ -18,8 +21,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Limits of legs, of their rows and of fee rules. None of them lets a payment be done or undone in part. */
 class OrderLimitsTest {
@@ -94,6 +100,30 @@ class OrderLimitsTest {
 
         assertEquals(List.of(ResultCode.LEGS_EXHAUSTED), codes(rig, late).stream().distinct().toList());
         assertEquals(List.of(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED), codes(rig, late.subList(0, 1)));
+    }
+
+    /** The postings of all these refunds are more than a batch can recall. A note has 56 bytes of a number. */
+    @ParameterizedTest
+    @CsvSource({"0, 7", "55, 7", "56, 7", "56, ''", "98, 7", "98, 89"})
+    void shouldFailARefundOfALargeOldOrderWhateverItsNumberSharesWithOthers(final int shared, final String rest) {
+        MapHistory.configure(context.accounts(64), 8_000);
+        final OrderRig rig = open();
+        rig.ledger().rules(RulesVersion.NEWEST);
+        rig.apply(
+            LongStream.range(10, 60).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
+        rig.apply(List.of(Command.of(Operation.SET_RULE).rule("three")
+            .fees(Collections.nCopies(3, Fee.to(7, 2).withRatePpm(100_000))).build()));
+        final List<OrderCall> calls = new ArrayList<>(List.of(OrderCall.pay("A", List.of(new Party(1, 5_000_000)),
+            LongStream.range(10, 60).mapToObj(id -> new Party(id, 100_000)).toList()).rule("three")));
+        IntStream.range(0, 90).forEach(i -> calls.add(OrderCall.refund("A", "R".repeat(shared) + (i == 0 && rest.isEmpty() ? "" : i))
+            .amount(50_000)));
+        calls.forEach(call -> assertEquals(List.of(ResultCode.OK), codes(rig, List.of(call.build()))));
+        OrderStream.declines().forEach(rig::apply);
+
+        final Result failed = rig.apply(List.of(OrderCall.failRefund("A", "R".repeat(shared) + rest).build())).get(0);
+
+        assertEquals(ResultCode.OK, failed.code());
+        assertEquals(89 * 50_000, failed.order().refunded());
     }
 
     @Test

@@ -98,6 +98,7 @@ public final class NamedRecords {
         hasFeesByPayee = rules.has(RuleChange.PAYEES_PAY_OWN_FEES);
         hasWall = rules.has(RuleChange.ORDERS_STAND_APART);
         undoesCaptures = rules.has(RuleChange.CAPTURE_CAN_BE_UNDONE);
+        walk.compareWholeNumbers(rules.has(RuleChange.REFUND_RECALLED_BY_WHOLE_NUMBER));
         hasOlderRecords = withOlderRecords;
         visitor = target;
         hasOrders = rules.has(RuleChange.LEGS_AND_FEES);

@@ -43,9 +43,12 @@ public final class OrderWalk {
     private boolean wantsCancellations;
     /** Number of further refunds without fees whose postings are wanted. */
     private int refundsToFollow;
-    /** First posting of the note before, if that was a refund; 0 = it was none. */
+    /** First posting of the refund whose number is being compared; 0 = there is none. */
     private long refundLo;
     private long refundHi;
+    /** Words of that number so far. */
+    private int equalWords;
+    private boolean comparesWholeNumbers;
 
     public OrderWalk(final OrderIds ids, final NamedRecords.Visitor visitor, final IntToLongFunction visited) {
         this.visited = visited;
@@ -64,6 +67,11 @@ public final class OrderWalk {
         floorOfRefund = ofRefund;
         floorOfNotes = Long.MAX_VALUE;
         refundsToFollow = 0;
+    }
+
+    /** Sets whether more than the first note of a refund's number must be equal. */
+    void compareWholeNumbers(final boolean value) {
+        comparesWholeNumbers = value;
     }
 
     /** Adds the postings of the order's first refunds without fees. They tell what each payee has refunded with its fees. */
@@ -105,8 +113,7 @@ public final class OrderWalk {
         wantsCancellations = withCancellations;
         refund = buffer;
         refundAt = frame;
-        refundLo = 0;
-        refundHi = 0;
+        endRefund(false);
         all(hasGaps);
         refund = null;
     }
@@ -172,6 +179,8 @@ public final class OrderWalk {
             final long firstHi = isRefund ? visited.applyAsLong(OrderNotes.FIRST_HI) : OrderIds.postingHi(hi, lo);
             if (refund != null && lead != RecordRows.UNKNOWN) {
                 followRefund();
+            } else if (refund != null) {
+                endRefund(equalWords > 0); // the rest of its number can be in memory
             }
             if (lead == RecordRows.MADE) {
                 withLegs(firstLo, firstHi);
@@ -185,26 +194,48 @@ public final class OrderWalk {
             && (visited.applyAsLong(OrderNotes.FIRST_LO) | visited.applyAsLong(OrderNotes.FIRST_HI)) != 0;
     }
 
-    /** The note behind that of a refund has the beginning of its number. */
+    /** The notes behind that of a refund have its number. Its postings are listed when the last of them has been compared. */
     private void followRefund() {
-        final long lo = refundLo;
-        final long hi = refundHi;
         final int kind = OrderNotes.code(visited.applyAsLong(RecordTable.TERMS));
-        if (wantsCancellations && kind == OrderEvent.Kind.CANCELLATION.number()) {
-            followCancellation(visited.applyAsLong(OrderNotes.FIRST_LO), visited.applyAsLong(OrderNotes.FIRST_HI));
+        final long firstLo = visited.applyAsLong(OrderNotes.FIRST_LO);
+        final long firstHi = visited.applyAsLong(OrderNotes.FIRST_HI);
+        if (kind == OrderNotes.TEXT) {
+            final boolean isEqual = (refundLo | refundHi) != 0 && continuesNumber();
+            if (!isEqual || !comparesWholeNumbers) {
+                endRefund(isEqual);
+            }
             return;
         }
-        final boolean isRefund = kind == OrderEvent.Kind.REFUND.number();
-        refundLo = isRefund ? visited.applyAsLong(OrderNotes.FIRST_LO) : 0;
-        refundHi = isRefund ? visited.applyAsLong(OrderNotes.FIRST_HI) : 0;
-        boolean isWanted = (lo | hi) != 0;
-        for (int word = 0; isWanted && word < OrderNotes.TEXT_WORDS; word++) {
-            isWanted = visited.applyAsLong(OrderNotes.TEXT_AT + word)
-                == FrameMemory.getLong(refund, refundAt, ReferenceFrames.TEXT + word * Long.BYTES);
+        endRefund(equalWords > 0 && wantedWord(equalWords) == 0);
+        if (kind == OrderEvent.Kind.REFUND.number()) {
+            refundLo = firstLo;
+            refundHi = firstHi;
+        } else if (wantsCancellations && kind == OrderEvent.Kind.CANCELLATION.number()) {
+            followCancellation(firstLo, firstHi);
         }
+    }
+
+    private boolean continuesNumber() {
+        boolean isEqual = true;
+        for (int word = 0; word < OrderNotes.TEXT_WORDS; word++) {
+            isEqual &= visited.applyAsLong(OrderNotes.TEXT_AT + word) == wantedWord(equalWords++);
+        }
+        return isEqual;
+    }
+
+    private long wantedWord(final int word) {
+        final int bytes = Math.min(Long.BYTES, ReferenceFrames.MAX_BYTES - word * Long.BYTES);
+        return bytes <= 0 ? 0
+            : FrameMemory.getLong(refund, refundAt, ReferenceFrames.TEXT + word * Long.BYTES) & -1L >>> (Long.SIZE - Byte.SIZE * bytes);
+    }
+
+    private void endRefund(final boolean isWanted) {
         if (isWanted) {
-            withLegs(lo, hi);
+            withLegs(refundLo, refundHi);
         }
+        refundLo = 0;
+        refundHi = 0;
+        equalWords = 0;
     }
 
     private void followCancellation(final long lo, final long hi) {
