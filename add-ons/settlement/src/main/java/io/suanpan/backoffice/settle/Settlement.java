@@ -143,10 +143,14 @@ public final class Settlement {
 
     /**
      * A date has one bank file, so it waits for its first bill. The bills of other channels, and any bill once the next date is closed,
-     * delay only their own money. A date whose file the bank has got before a restore needs its bills again.
+     * delay only their own money. A date whose file the bank has got before a restore needs its bills again. After an upgrade, the
+     * end-of-day run comes first.
      */
     private boolean waitsForBills(final Runs runs, final LocalDate date, final MerchantList merchants) throws IOException {
         final Sources sources = confirmations(date.plusDays(1)).sources();
+        if (sources.lacksFirstDates()) {
+            return true;
+        }
         final boolean isLost = !date.isAfter(runs.sentBeforeRestore());
         if (plan.paysWithoutBills() || sources.channels().anyMatch(range -> sources.covers(range.source(), date))
             || (!isLost && books.isClosed(plan.controlAccount(), date.plusDays(1)))) {

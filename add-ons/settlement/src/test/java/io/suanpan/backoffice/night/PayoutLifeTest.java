@@ -154,6 +154,7 @@ class PayoutLifeTest {
     /** An earlier release has proved these days, and a person has booked the return. */
     @Test
     void shouldNotBookAgainWhatWasProvedBefore() throws IOException {
+        Files.delete(shop.home.resolve("out/payouts-" + Shop.day(0) + ".csv"));
         shop.decide(Shop.payout(0), Decision.PAID);
         shop.move(Shop.BANK, Shop.MERCHANT, 900, 11);
         shop.statement(day++, "-900 " + Shop.payout(0), "900 " + Shop.payout(0));

@@ -116,10 +116,10 @@ final class PayoutStatusUpdater implements Closeable {
         if (run == null || run.state() == Run.State.BEGUN || !isOfPlan(number, hold)) {
             throw new SettleException(number + " is neither a payout nor a bank file of this plan. Look for a typo, and check --plan");
         }
-        final Path unsent = decision == Decision.PAID ? null : new Outbox(plan).bankFile(run);
+        final Path unsent = new Outbox(plan).bankFile(run);
         if (unsent != null && runs.isUnanswered(plan, run)) {
-            throw new SettleException(unsent + " is still there, and the bank has not answered it. If it is sent after this decision, "
-                + number + " is paid twice. Move it away first. If the bank has not got it, never send it, and decide the whole file");
+            throw new SettleException(unsent + " is still there, and the bank has not answered it. If it is sent later, the bank pays it "
+                + "whatever you decide. Move it away first. If the bank has not got it, never send it, and decide the whole file");
         }
         dates.add(run.bookDate());
         if (number.isFile()) {

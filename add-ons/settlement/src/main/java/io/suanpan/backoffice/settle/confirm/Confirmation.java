@@ -205,11 +205,10 @@ public final class Confirmation {
             }
         }
         final Gains.Key doubted = gains.start == null ? null : gains.retracted;
-        final long unpaid = withheld + Books.free(account) - account.unconfirmed();
-        if (doubted != null && unpaid > target && sources.awaits(doubted.source(), doubted.date(), closed)) {
-            waiting.add(Claim.ofDates(account.id(), unpaid - target, Claim.Cause.BILL_AWAITED, doubted.source(), doubted.date(),
-                doubted.date()));
-            target = unpaid;
+        final long unpaid = Math.max(0, Books.free(account) - account.unconfirmed()) + Math.max(0, withheld - target);
+        if (doubted != null && unpaid > 0 && sources.awaits(doubted.source(), doubted.date(), closed)) {
+            waiting.add(Claim.ofDates(account.id(), unpaid, Claim.Cause.BILL_AWAITED, doubted.source(), doubted.date(), doubted.date()));
+            target = Math.addExact(target, unpaid);
         }
         // The node can have forgotten the claims. Only a payday releases money, because it also keeps the reserve.
         if (sources.version() < last.version() || gains.cutoff.equals(LocalDate.MIN)) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * newest {@link Checkpoint}.
  *
  * <p>A merchant without a checkpoint can have gains from before its flag. These are <em>carried over</em> if no settlement has covered
- * them, or if their channel has not reconciled their date. One thread.
+ * them, if their channel has not reconciled their date, or if they are unpaid and have no evidence. One thread.
  */
 public final class Gains {
     private static final int FIRST_ROWS = 16;
@@ -84,6 +84,10 @@ public final class Gains {
     private long reachedNs;
     /** Time before which the last settlement has covered all postings; 0 = its record has not been read. */
     private long settledNs;
+    /** Money that this settlement has carried forward without a payout, and whose credits are still to be read. */
+    private long forwarded;
+    /** Time before which the last payout has covered all postings; 0 = its record has not been read. */
+    private long paidNs;
     private boolean isBeforeFlag;
     private boolean isDone;
     private int folded;
@@ -217,7 +221,7 @@ public final class Gains {
         if (chainRow != null) {
             return date.isBefore(firstNeeded());
         }
-        return isBeforeFlag && !isUnsettled(row) && (start == null || !kinds.hasBills()
+        return isBeforeFlag && !isUnsettled(row) && !isForwarded(row) && (start == null || !kinds.hasBills()
             || sources.channels().allMatch(range -> date.isBefore(range.next())));
     }
 
@@ -265,8 +269,8 @@ public final class Gains {
     private void onMovement(final StatementRow row, final long source) {
         isCommandFlagged |= chainRow != null || row.unconfirmed() != 0 || row.unconfirmedChange() != 0;
         passedOn += Math.max(0, -row.unconfirmedChange());
-        if (chainRow == null && settledNs == 0 && SettlementStep.of(row.id(), account) == SettlementStep.PAYOUT) {
-            settledNs = PayoutRecord.of(row).nextStatementNs();
+        if (chainRow == null && paidNs == 0 && SettlementStep.of(row.id(), account) == SettlementStep.PAYOUT) {
+            onRecord(PayoutRecord.of(row), row.amount() > 0);
         }
         if (!PastBalances.isPosting(row)) {
             return;
@@ -288,6 +292,14 @@ public final class Gains {
         }
     }
 
+    private void onRecord(final PayoutRecord record, final boolean isPaid) {
+        if (settledNs == 0) {
+            settledNs = record.nextStatementNs();
+            forwarded = isPaid ? 0 : record.due();
+        }
+        paidNs = isPaid ? record.nextStatementNs() : 0;
+    }
+
     /** The debits of a command or chain come out of its largest credits. */
     private void endCommand() {
         command.sort(Comparator.comparingLong(credit -> -credit.row.amount()));
@@ -300,7 +312,7 @@ public final class Gains {
                 final long taken = Math.min(debited, credit.row.amount());
                 debited -= taken;
                 isBeforeFlag |= credit.row.amount() > taken;
-                onGain(carried, credit, isCarried(credit) ? credit.row.amount() - taken : 0);
+                onGain(carried, credit, carriedPart(credit, credit.row.amount() - taken));
             }
         }
         command.clear();
@@ -312,12 +324,23 @@ public final class Gains {
         }
     }
 
-    private boolean isCarried(final Credit credit) {
+    private long carriedPart(final Credit credit, final long gain) {
         if (start == null || SettlementStep.of(credit.row.id(), account) != null || OwnCredits.isOfDecision(credit.row)) {
-            return false;
+            return 0;
         }
-        return isUnsettled(credit.row)
-            || (kinds.isChannel(credit.source) && sources.awaits(credit.source, date, LocalDate.EPOCH));
+        if (isUnsettled(credit.row)) {
+            return gain;
+        }
+        final long unpaid = isForwarded(credit.row) ? Math.min(gain, forwarded) : 0;
+        forwarded -= unpaid;
+        if (kinds.isChannel(credit.source) && sources.awaits(credit.source, date, LocalDate.EPOCH)) {
+            return gain;
+        }
+        return sources.covers(credit.source, date) ? 0 : unpaid;
+    }
+
+    private boolean isForwarded(final StatementRow row) {
+        return forwarded > 0 && start != null && kinds.hasBills() && row.timestampNs() >= paidNs && !date.isBefore(start);
     }
 
     /** A transfer that was taken back needs no evidence. */

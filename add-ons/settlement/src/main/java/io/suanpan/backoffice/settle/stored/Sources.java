@@ -140,6 +140,11 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
             .orElse(LocalDate.MAX);
     }
 
+    /** Returns true if only an earlier release has reconciled the channels, so that nobody knows their first dates. */
+    public boolean lacksFirstDates() {
+        return channels().findAny().isPresent() && channels().allMatch(range -> range.first.equals(UNKNOWN_FIRST));
+    }
+
     /** Ranges of the sources that an end-of-day run has had. */
     public Stream<Range> channels() {
         return ranges.stream().filter(Range::isOfChannel);
