@@ -11,7 +11,9 @@ import io.suanpan.backoffice.Shoppers;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RulesVersion;
@@ -168,6 +170,23 @@ final class LostPartTest {
             Stream.of(refund, payment, second, cancellation).map(this::send)
                 .map(answer -> answer.get("result").asText() + ' ' + answer.get("state").asText()).toList());
         assertEquals("refunded", send(refund.replace("}", ",'attempt':2}")).get("state").asText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--incomplete "})
+    void shouldKeepAPaymentDeclinedWhoseLaterLegHasFailed(final String option) throws IOException {
+        final String first = move("transfer", 7, 1, 2, "");
+        final String second = move("transfer", 0, 3, 2, "").replace("'id':0", "'id':'" + LegIds.leg(Id128.of(7), 2) + "'");
+        begin();
+        backUp();
+        send('[' + move("transfer", 6, 1, 2, ",'flags':['linked']") + ',' + first.replace("}", ",'flags':['linked']},") + second + ']');
+        assertEquals(List.of("id_already_failed"), Events.parse(ask(first)).findValuesAsText("result"));
+        lose();
+
+        restore(option + "--requests @requests");
+
+        assertEquals(List.of("id_already_failed", "ok"),
+            send('[' + first + ',' + move("transfer", 6, 1, 2, "") + ']').findValuesAsText("result"));
     }
 
     /** Each row has the calls of a gateway; the answers of those with a ? are lost, and those with a ! have never arrived. */

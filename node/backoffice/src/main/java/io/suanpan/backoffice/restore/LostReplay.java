@@ -7,7 +7,9 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
@@ -206,8 +208,20 @@ final class LostReplay implements Unanswered.Books {
                         declineUpTo(call, Math.max(1, call.order().attempt()), saved);
                     }
                 } else if (Operation.namesRecord(CommandFrame.operation(batch.buffer(), 0)) && !isDeclined(saved)) {
-                    recordDecline(parsed.id(Field.ID), saved);
+                    final Id128 id = parsed.id(Field.ID);
+                    recordDecline(id, saved);
+                    declineFirstLeg(saved, i, id);
                 }
+            }
+        }
+    }
+
+    /** If the declined command at an index is a later leg of a payment, the ledger has also used up the id of the first leg. */
+    private void declineFirstLeg(final Saved saved, final int index, final Id128 id) {
+        for (int first = Math.max(0, index + 1 - Payment.MAX_LEGS); first < index; first++) {
+            parsed.parse(List.of(saved.commands().get(first)));
+            if (LegIds.leg(parsed.id(Field.ID), index - first + 1).equals(id)) {
+                recordDecline(parsed.id(Field.ID), saved);
             }
         }
     }
