@@ -158,7 +158,7 @@ addEventListener('redraw', () => frame ||= requestAnimationFrame(render)); // a 
 addEventListener('hashchange', redraw);
 prefersDark.addEventListener('change', redraw);
 addEventListener('keydown', event => {
-  if (event.key === '/' && !event.target.closest('input, dialog')) {
+  if (event.key === '/' && !event.target.closest('input, dialog[open]')) {
     event.preventDefault();
     header.querySelector('input')?.select();
   }
