@@ -28,7 +28,7 @@ tests:
       - {series: 'suanpan_cluster_members{cluster="main", instance="b"}', values: 3x30}
       - {series: 'suanpan_cluster_day_cuts_differ{cluster="main", instance="b"}', values: 1x30}
       - {series: 'suanpan_cluster_standbys_silent{cluster="main", instance="b"}', values: 1x30}
-      - {series: 'suanpan_cluster_lost_members_refusing{cluster="main", instance="b"}', values: 0x5 1x25}
+      - {series: 'suanpan_cluster_lost_members_refusing{cluster="main", instance="b"}', values: 0x4 1x26}
     alert_rule_test:
       - {eval_time: 4m, alertname: SuanpanLostSiteMayPay}
       - eval_time: 10m

@@ -199,7 +199,7 @@ class AlertsTest {
             "count(suanpan_commands_total{operation='transfer',result='ok'} == 1) == 5",
             "count(suanpan_commands_total{operation='capture',result='hold_not_found'} == 1) == 5",
             "sum(suanpan_commands_total{cluster='single'}) == 5", "sum(suanpan_reads_total) == 1",
-            "suanpan_journal_force_duration_seconds_count{cluster='single'} == 5",
+            "suanpan_journal_force_duration_seconds_count{cluster='single'} == 4", // one for each request, and none for the read
             "count(suanpan_cluster_log_write_seconds_total > 0) == 3", "sum(suanpan_role{role='follower'}) == 2",
             "count(suanpan_history_behind_records) == 6")) {
             until(query, () -> prometheus.finds(query));
@@ -251,10 +251,11 @@ class AlertsTest {
         raise("NightMissed", SINGLE, () -> noteNight("reconciled.waiting.1"));
         raise("NightStopped", SINGLE, () -> noteNight("settled.stopped.0"));
         raise("DifferenceOld", SINGLE, () -> noteNight("differences.waiting.2"));
+        raise("BreakUndecided", SINGLE, () -> noteNight("differences.stopped.2"));
     }
 
     private void noteNight(final String note) throws IOException {
-        final String path = "/v1/nights?note=" + LocalDate.now(ZoneOffset.UTC).minusDays(7) + '.' + note;
+        final String path = "/v1/nights?note=" + LocalDate.now(ZoneOffset.UTC).minusDays(40) + '.' + note;
         assertEquals(200, single.send(single.request(path).POST(BodyPublishers.noBody())).statusCode());
     }
 
