@@ -12,7 +12,7 @@ SOL_PACKET = 263
 PACKET_STATISTICS = 6
 UDP_HEADER_BYTES = 8
 # Bytes 4 to 7 of a sealed datagram, as Envelope.java describes them.
-MARKERS = {bytes.fromhex(marker) for marker in ("d017fefd", "d1535031", "d2535031", "d3535031")}
+MARKERS = {bytes.fromhex(marker) for marker in ("d017fefd", "d1535031", "d2535031", "d3535031", "d4535031", "d5535031")}
 
 
 def payload(packet: bytes) -> bytes | None:
