@@ -54,7 +54,7 @@ class ImportServeTest {
             }
             final long middle = given(client);
             assertTrue(middle > before);
-            final CompletableFuture<String> orphan = CompletableFuture.supplyAsync(() -> run("--wait", "2"));
+            final CompletableFuture<String> orphan = CompletableFuture.supplyAsync(() -> run("--wait", "2"), Thread::startVirtualThread);
             Await.until("the import books on", () -> given(client) > middle || orphan.isDone());
             node.kill();
             assertTrue(orphan.join().matches("(?s)0 .*|1 .*(repeat the import|127.0.0.1).*"), orphan.join());
@@ -63,7 +63,7 @@ class ImportServeTest {
             SuanpanClient client = SuanpanClient.connect(tcp(node)).within(Duration.ofMinutes(1))) {
             url = "http://127.0.0.1:" + node.port();
             write(LongStream.range(0, WALLETS).map(i -> WALLETS - 1 - i));
-            final CompletableFuture<String> twin = CompletableFuture.supplyAsync(() -> run("--format", "json"));
+            final CompletableFuture<String> twin = CompletableFuture.supplyAsync(() -> run("--format", "json"), Thread::startVirtualThread);
             final String all = "\"equal\":" + WALLETS + ",\"moved\":0,\"kept\":0,\"differences\":0";
             assertSays(0, all, "--format", "json");
             assertTrue(twin.join().startsWith("0 ") && twin.join().contains(all), twin.join());

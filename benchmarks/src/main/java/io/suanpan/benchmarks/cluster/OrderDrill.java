@@ -44,7 +44,8 @@ public final class OrderDrill {
             final int leader = cluster.leader();
             final long pauseNs;
             try {
-                final CompletableFuture<Void> fault = CompletableFuture.runAsync(() -> cluster.stop(leader, failure));
+                final CompletableFuture<Void> fault = CompletableFuture.runAsync(() -> cluster.stop(leader, failure),
+                    Thread::startVirtualThread); // the common pool delivers the answers
                 pauseNs = pay(orders, "stopping the leader", fault, SECONDS_AFTER);
             } finally {
                 cluster.kill(leader);

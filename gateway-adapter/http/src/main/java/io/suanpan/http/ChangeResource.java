@@ -2,7 +2,6 @@ package io.suanpan.http;
 
 import io.suanpan.engine.acts.Act;
 import io.suanpan.text.JsonBytes;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -57,7 +56,7 @@ public abstract class ChangeResource<R> implements HttpResource {
 
     @Override
     public void act(final String query, final Consumer<HttpAnswer> whenDone) {
-        final var unused = CompletableFuture.supplyAsync(() -> answer(query)).thenAccept(whenDone);
+        Thread.ofPlatform().name("suanpan-change").daemon().start(() -> whenDone.accept(answer(query))); // a change can wait for long
     }
 
     /** Does what a POST with a query asks for, and returns when it is done. */
