@@ -23,6 +23,7 @@ final class OrderScript {
     private final boolean hasAllFacts;
     private final boolean hasChannelAmounts;
     private final boolean hasReversals;
+    private final boolean hasCarts;
     private final List<String> sent = new ArrayList<>();
     private final List<String> made = new ArrayList<>(List.of("1"));
     /** Number of the newest order that only calls name. */
@@ -35,6 +36,7 @@ final class OrderScript {
         hasAllFacts = rules.has(RuleChange.ALL_FACTS);
         hasChannelAmounts = rules.has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
         hasReversals = rules.has(RuleChange.SALE_CAN_SHRINK);
+        hasCarts = rules.has(RuleChange.CARTS);
     }
 
     /** Draws a script. Its commands can name the payments in the answers to the script before it. */
@@ -94,6 +96,11 @@ final class OrderScript {
     /** Draws a call with the operations and members of {@link RuleChange#CHANNEL_FACTS}. */
     private String laterStep(final int sale) {
         final String step = name("order_number", sale) + ",'number':'" + random.nextInt(2) + "'" + any("", "", ",'metadata':{'by':'渠道'}");
+        if (hasCarts && random.nextInt(8) == 0) {
+            final String ofChannel = ",'channel':1,'channel_number':'ch-" + sale + "'";
+            return any("'op':'release_order'," + step + ",'payee':4", "'op':'capture_order'," + step + ",'payee':3" + ofChannel,
+                "'op':'find_order'" + ofChannel);
+        }
         if (hasReversals && random.nextInt(5) == 0) {
             return exactFact(sale, step);
         }
