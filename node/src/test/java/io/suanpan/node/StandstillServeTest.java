@@ -13,7 +13,7 @@ import com.sun.jdi.connect.Connector;
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
 import com.sun.jdi.request.BreakpointRequest;
 import com.sun.jdi.request.EventRequest;
-import io.suanpan.client.Account;
+import io.suanpan.client.Command;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -54,7 +54,7 @@ class StandstillServeTest {
             ServingNode.SETTINGS + SETTINGS + ", tcp.port = 0, node { threading-mode = shared, durability = disk }", DEBUGGER);
             SuanpanClient client = SuanpanClient.connect(node.out().replaceFirst("(?s).*tcp port +([0-9.:]+).*", "$1"))) {
             final VirtualMachine machine = attach(node);
-            client.execute(Account.read(1));
+            client.execute(Command.openAccount(1).ledger(156).code(1));
             final Location fsync = machine.classesByName("io.suanpan.journal.DiskStore").get(0).methodsByName("commit").get(0).location();
             final List<ThreadReference> ports = machine.allThreads().stream().filter(one -> one.name().startsWith("suanpan-tcp")).toList();
             for (final ThreadReference port : ports) {
@@ -64,7 +64,7 @@ class StandstillServeTest {
                 hang.enable();
             }
             Await.until("the port's thread hangs", () -> {
-                var unused = client.submit(Account.read(1));
+                var unused = client.submit(Command.openAccount(1).ledger(156).code(1));
                 return ports.stream().anyMatch(ThreadReference::isAtBreakpoint);
             });
             requireEnd(node);
