@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,9 +45,9 @@ class MemberDiskTest {
             disk.fill();
             final MemberChild full = cluster.member(member);
             Await.until("a member that halts", () -> !full.isAlive());
-            // Either a write has failed, or Aeron has refused to begin one.
-            final String reason = full.exitCode() == FaultHandler.EXIT_CODE ? "This node stops" : "low storage";
-            assertTrue(full.said().stream().anyMatch(line -> line.contains(reason)), () -> String.join("\n", full.said()));
+            // Either the journal has failed, or Aeron has refused a write of the log, or that write has failed.
+            final String reason = full.exitCode() == FaultHandler.EXIT_CODE ? "This node stops" : "low storage|No space left on device";
+            assertTrue(full.said().stream().anyMatch(Pattern.compile(reason).asPredicate()), () -> String.join("\n", full.said()));
             witness.awaitLoad();
             disk.makeRoom();
             cluster.startMissing();
